@@ -100,6 +100,7 @@ fn attribute(
         model::Equality::Subset => built.equality(declared::Equality::Subset),
         model::Equality::CaseInsensitive => built.equality(declared::Equality::CaseInsensitive),
         model::Equality::Unordered => built.equality(declared::Equality::Unordered),
+        model::Equality::KeyedBy(key) if attribute.as_map => built.map_by(text(key)),
         model::Equality::KeyedBy(key) => built.equality(declared::Equality::KeyedBy(text(key))),
         model::Equality::MatchedBy(key) => built.equality(declared::Equality::MatchedBy(text(key))),
         model::Equality::Form(form) => built.equality(declared::Equality::Form(self::form(*form))),

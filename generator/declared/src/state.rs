@@ -26,5 +26,7 @@ fn migration(step: &Migration) -> declared::Migration {
         Migration::ToInteger(_) => declared::Migration::ToInteger(path),
         Migration::ToNumber(_) => declared::Migration::ToNumber(path),
         Migration::ToBoolean(_) => declared::Migration::ToBoolean(path),
+        Migration::ToMap { key, .. } => declared::Migration::ToMap(path, text(key)),
+        Migration::ToList { key, .. } => declared::Migration::ToList(path, text(key)),
     }
 }

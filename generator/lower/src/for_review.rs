@@ -24,6 +24,7 @@ pub mod lexicon {
     };
 }
 
+pub use crate::lower::attribute::unordered::seems_ordered;
 pub use crate::lower::lint::unused_operations::IGNORED;
 
 pub mod tasks {

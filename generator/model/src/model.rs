@@ -10,7 +10,7 @@
 //! | What is in the provider block? | `setting`, `server`, `authentication`, `login`, `connection`, `path_parameter`, `extensions` |
 //! | Which types are there beside plain resources? | `data_source`, `search`, `action`, `element`, `custom`, `beside` |
 //! | How are an object's attributes stored? | `attributes`, `attribute_map`, `share` |
-//! | Which type and values does an attribute have? | `kind`, `validator`, `refused` |
+//! | Which type and values does an attribute have? | `kind`, `keyed_map`, `validator`, `refused` |
 //! | What does changing or removing it do? | `change`, `reset` |
 //! | Where and how do bodies have it? | `wire`, `wire_form`, `expressions` |
 //! | What does a request consist of? | `operation`, `method`, `parameter`, `placeholders`, `paging` |
@@ -40,6 +40,7 @@ mod extensions;
 mod facts;
 mod format;
 mod identity;
+mod keyed_map;
 mod kind;
 mod layout;
 mod login;
@@ -100,6 +101,7 @@ pub use facts::data;
 pub use facts::{Fact, Topic};
 pub use format::{FORMAT_KEY, FORMAT_VERSION};
 pub use identity::{OnConflict, Told};
+pub use keyed_map::KeyedMap;
 pub use kind::{Kind, Scalar};
 pub use layout::{NESTED_HOOKS, Nesting, Predecessor};
 #[doc(hidden)]
@@ -304,6 +306,9 @@ pub struct Attribute {
     pub reset: Option<Reset>,
     #[serde(default)]
     pub equality: Equality,
+    /// A list of objects that Terraform sees as a map, by the key that its `equality` names.
+    #[serde(default, skip_serializing_if = "is_false")]
+    pub as_map: bool,
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub default: Option<Literal>,
     #[serde(default, skip_serializing_if = "Vec::is_empty")]

@@ -30,8 +30,12 @@ pub fn of(mut value: Json) -> String {
 /// How an attribute is planned, sent and compared. `object` gives the digest of its members.
 pub fn attribute(attribute: &Attribute, object: &mut dyn FnMut(&AttributeMap) -> String) -> Json {
     let facts = FACTS.iter().filter(|(fact, _)| attribute.is(*fact));
+    let mut of = kind(&attribute.kind, object);
+    if attribute.as_map {
+        of = json!({"as_map": of});
+    }
     json!({
-        "kind": kind(&attribute.kind, object),
+        "kind": of,
         "place": [attribute.wire, attribute.places(), attribute.inline, attribute.whole],
         "plan": [attribute.presence, attribute.plan, attribute.default],
         "replace": [attribute.replaces, attribute.replaces_when],

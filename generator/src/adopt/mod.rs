@@ -112,11 +112,12 @@ impl Adoption {
 /// Lists and imports the selected objects, from the server that the provider's environment variables point to. Returns
 /// the text of the `.tf` files and notes on what is missing; it writes nothing.
 pub async fn adopt(model: &Provider, selection: Selection<'_>) -> Result<Adoption, Problem> {
-    let model = route::with_all_lists(model);
+    let served = route::with_all_lists(model);
+    let model = served.with_maps();
     let wanted = wanted(&model, selection.types)?;
     let routes = Routes::new(&model, selection.parents)?;
     let mut adoption = Adoption::default();
-    let mut core = connect(&model, &mut adoption).await?;
+    let mut core = connect(&served, &mut adoption).await?;
     let mut inventory = discover::Inventory::new(selection.limit);
     let conditions = Conditions::new(&model, &wanted, selection.conditions)?;
     let wanted = matchable(&model, &conditions, selection, wanted)?;

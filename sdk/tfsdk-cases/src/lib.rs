@@ -134,12 +134,23 @@ impl Case {
 
     /// Whether the attribute at `path` is one that an import cannot read, or lies inside one.
     pub fn is_not_imported(&self, path: &str) -> bool {
-        let mut rests = self
-            .not_imported
-            .iter()
-            .filter_map(|name| path.strip_prefix(name));
-        rests.any(|rest| rest.is_empty() || rest.starts_with('.'))
+        self.not_imported.iter().any(|name| is_within(path, name))
     }
+}
+
+/// Whether `path` is at or below `pattern`, in which `*` is any key of a map. A key may have dots.
+fn is_within(path: &str, pattern: &str) -> bool {
+    let Some((map, inside)) = pattern.split_once(".*.") else {
+        let rest = path.strip_prefix(pattern);
+        return rest.is_some_and(|rest| rest.is_empty() || rest.starts_with('.'));
+    };
+    let entry = path
+        .strip_prefix(map)
+        .and_then(|rest| rest.strip_prefix('.'));
+    entry.is_some_and(|entry| {
+        let mut dots = entry.match_indices('.');
+        dots.any(|(dot, _)| is_within(&entry[dot + 1..], inside))
+    })
 }
 
 /// The value at a path such as `metadata.name`; null if there is none. A block is a list of one object.

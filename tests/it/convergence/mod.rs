@@ -20,6 +20,7 @@ mod ignoring;
 mod imports;
 mod json_patches;
 mod keeping;
+mod keyed_maps;
 mod learning;
 mod lookups;
 mod lost_changes;

@@ -307,6 +307,18 @@ impl Draw {
         matches!(self.place, Place::List | Place::Map)
     }
 
+    /// Whether Terraform sees the holder as a map.
+    pub fn has_map(&self) -> bool {
+        self.place == Place::Map || self.has(Feature::HolderMap)
+    }
+
+    /// The same draw with its list as a map, if it has one that can be.
+    pub fn with_list_as_map(mut self) -> Option<Self> {
+        self.features.retain(|one| *one != Feature::HolderOrder);
+        self.features.extend([Feature::HolderOrder, Feature::HolderMap]);
+        Some(self).filter(Self::is_valid)
+    }
+
     pub fn keeps_order(&self) -> bool {
         !self.has(Feature::HolderOrder) && !self.has(Feature::HolderUnique)
     }

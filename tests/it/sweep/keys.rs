@@ -136,6 +136,8 @@ pub enum Feature {
     HolderThen,
     HolderListed,
     HolderOrder,
+    /// With `HolderOrder`, Terraform sees the list as a map. It has no weight, because every list is also run this way.
+    HolderMap,
     /// The list has `uniqueItems`, and so may be a set of objects.
     HolderUnique,
     Block,

@@ -81,6 +81,7 @@ fn attributes(draw: &Draw) -> Json {
             Feature::Ignore => ("foreign_setting", json!({"ignore": true})),
             Feature::HolderListed => (holder, json!({"own": "listed"})),
             Feature::HolderOrder => (holder, json!({"order": {"key": "name"}})),
+            Feature::HolderMap => (holder, json!({"type": "map"})),
             Feature::Block if draw.place == Place::List => (holder, json!({"block": "list"})),
             Feature::Block => (holder, json!({"block": "single"})),
             Feature::Flat => (holder, json!({"variants": "flat"})),

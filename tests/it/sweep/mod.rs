@@ -93,6 +93,24 @@ fn in_parallel<T: Send>(first: u64, count: u64, check: impl Fn(u64) -> T + Sync)
 fn an_apply_does_what_its_plan_showed() {
     let (first, count) = (number("SEED", 0), number("DRAWS", 280));
     let rows = in_parallel(first, count, |seed| check(seed, scenario(seed), count == 1));
+    judge_all(first, &rows);
+}
+
+/// The draws with a list of objects, which Terraform sees as a map.
+#[test]
+fn an_apply_does_so_for_a_list_as_a_map() {
+    let (first, count) = (number("SEED", 0), number("DRAWS", 280));
+    let rows = in_parallel(first, count, |seed| {
+        let (draw, transitions) = scenario(seed);
+        Some(check(seed, (draw.with_list_as_map()?, transitions), count == 1))
+    });
+    let rows = Vec::from_iter(rows.into_iter().flatten());
+    assert!(count < 100 || !rows.is_empty());
+    judge_all(first, &rows);
+}
+
+fn judge_all(first: u64, rows: &[Row]) {
+    let count = rows.len() as u64;
     let failures = Vec::from_iter(rows.iter().filter_map(Row::line));
     if std::env::var("FAILURES").is_ok_and(|which| which == "all") {
         println!("{}\n", failures.join("\n"));
@@ -100,7 +118,7 @@ fn an_apply_does_what_its_plan_showed() {
     let warned = rows.iter().filter(|row| !row.outcome.excuses.is_empty());
     let (warned, failed) = (warned.count() as u64, failures.len());
     let summary = format!("of {count} draws from SEED={first}, {failed} fail and {warned} warn");
-    println!("{}{summary}", report::table(&rows));
+    println!("{}{summary}", report::table(rows));
     assert!(failed == 0, "{summary}; repeat one with DRAWS=1");
     // A short run may have more by chance.
     assert!(warned <= count.max(500) / 20, "{summary}");

@@ -61,6 +61,7 @@ impl Draw {
             }
             Feature::HolderListed => self.has_elements() && self.update.exists() && is_own,
             Feature::HolderOrder => self.place == Place::List,
+            Feature::HolderMap => self.has(Feature::HolderOrder) && !self.has(Feature::Block),
             // A set has no key or prior element, is no list block, and cannot hold a write-only value.
             Feature::HolderUnique => {
                 let others = [Feature::HolderOrder, Feature::HolderListed, Feature::Block];

@@ -70,7 +70,7 @@ pub fn nested<'a>(draw: &Draw, widget: &'a Json, slot: &str) -> &'a Json {
     let holder = &widget[draw.holder().unwrap_or_default()];
     match holder {
         Json::Array(all) => (all.iter().find(|one| one["name"] == slot)).unwrap_or(&Json::Null),
-        _ if draw.place == Place::Map => &holder[slot],
+        _ if draw.has_map() => &holder[slot],
         _ => holder.get("disk").unwrap_or(holder),
     }
 }
@@ -120,8 +120,10 @@ pub fn config(draw: &Draw, settings: &Settings) -> Json {
                 json!({"kind": "link", "target": "there"})
             }
             _ if is_switched => json!({"link": {"target": "there"}}),
-            Place::List => Json::from_iter(slots.map(|slot| with(slot, "name", slot))),
-            Place::Map => Json::from_iter(slots.map(|slot| (slot, inner(slot)))),
+            Place::List if !draw.has_map() => {
+                Json::from_iter(slots.map(|slot| with(slot, "name", slot)))
+            }
+            Place::List | Place::Map => Json::from_iter(slots.map(|slot| (slot, inner(slot)))),
             Place::Variant if draw.has(Feature::Flat) => with("", "kind", "disk"),
             Place::Variant => json!({"disk": inner("")}),
             Place::Top | Place::Object => inner(""),

@@ -170,9 +170,17 @@ fn case(resource: &Resource) -> Case {
         case.given.insert(fill_path(read, &case.create), json!({}));
     }
     for (name, value) in case.create.iter_mut().chain(&mut case.update) {
-        wrap_blocks(resource, name, value);
+        present(resource, name, value);
     }
     case
+}
+
+/// Writes the value of the top-level attribute `name` as Terraform sees it.
+fn present(resource: &Resource, name: &str, value: &mut Json) {
+    if let Some(attribute) = resource.attributes.get(name) {
+        attribute.write_as_maps(value);
+    }
+    wrap_blocks(resource, name, value);
 }
 
 /// Writes the attribute at `address` as Terraform sees it: an object in a list or set block is its only element.
@@ -317,10 +325,11 @@ fn collect_unreturned(
         if attribute.returned == Returned::Never {
             found.insert(format!("{prefix}{name}"));
         } else if let Some(members) = attribute.kind.object() {
+            let any_key = if attribute.as_map { "*." } else { "" };
             collect_unreturned(
                 members,
                 value.get(0).unwrap_or(value),
-                &format!("{prefix}{name}."),
+                &format!("{prefix}{name}.{any_key}"),
                 found,
             );
         }

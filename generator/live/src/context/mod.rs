@@ -340,7 +340,9 @@ impl<'a> Context<'a> {
     pub fn provider(&self, model: &Provider) -> (RestProvider, Json) {
         self.server.prepare(model);
         let extensions = hooks::extensions(model);
-        let provider = RestProvider::new(declared::provider(model)).extended(&extensions);
+        // The test writes values in the model's shape, which the requests have too.
+        let declaration = declared::provider(&model.with_lists());
+        let provider = RestProvider::new(declaration).extended(&extensions);
         let first = self.first_provider.get_or_init(|| provider.clone());
         (
             provider

@@ -248,7 +248,7 @@ fn validate(model: &Provider, blocks: &[Block]) -> Vec<(String, Use)> {
     if blocks.is_empty() {
         return Vec::new();
     }
-    let model = lenient_provider(model, blocks);
+    let model = lenient_provider(model, blocks).with_lists();
     let provider = RestProvider::new(gen_declared::provider(&model));
     let blocks = Vec::from_iter(blocks.iter().filter(|block| match block.keyword {
         "data" => model.data_sources.contains_key(&block.type_name),

@@ -11,6 +11,7 @@ pub(super) fn check(provider: &Provider, findings: &mut Findings) {
         check_type_name(provider, name, findings);
         attribute::check(name, &action.arguments, Owner::Action, findings);
         check_not_computed(name, &action.arguments, findings);
+        check_no_keyed_maps(name, &action.arguments, findings);
         operation::check(name, "call", &action.call, &action.arguments, findings);
     }
     for (name, one) in &provider.ephemeral {
@@ -18,6 +19,7 @@ pub(super) fn check(provider: &Provider, findings: &mut Findings) {
         check_type_name(provider, name, findings);
         check_reserved_names(name, &one.attributes, findings);
         attribute::check(name, &one.attributes, Owner::DataSource, findings);
+        check_no_keyed_maps(name, &one.attributes, findings);
         let calls = [
             ("open", Some(&one.open)),
             ("renew", one.renew.as_ref()),
@@ -52,5 +54,14 @@ fn check_not_computed(place: &str, attributes: &AttributeMap, findings: &mut Fin
         if let Some(members) = attribute.kind.object() {
             check_not_computed(&place, members, findings);
         }
+    }
+}
+
+/// A map keeps plans small, and these types have none.
+fn check_no_keyed_maps(owner: &str, attributes: &AttributeMap, findings: &mut Findings) {
+    for map in attributes.keyed_maps() {
+        let place = format!("{owner}.{}", map.path.replace(".*", ""));
+        let why = "only a list of a resource or a data source can be a map";
+        findings.add(&place, "type", why);
     }
 }

@@ -46,6 +46,10 @@ fn check_attribute(place: &str, attribute: &Attribute, owner: Owner, findings: &
     if attribute.wire.is_empty() {
         findings.add(place, "from", "it has no API property name");
     }
+    // A key that the elements lack is reported for `order`.
+    if let Some(why) = attribute.map_key().and_then(|_| attribute.map_obstacle()) {
+        findings.add(place, "type", &format!("it cannot be a map: {why}"));
+    }
     if owner == Owner::Resource {
         super::change::check(place, attribute, findings);
         let has_plan_rule = attribute.plan != PlanRule::AsConfigured;

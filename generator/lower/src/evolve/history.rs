@@ -6,7 +6,7 @@
 
 use super::advice::Advice;
 use super::derive::{Derived, derive};
-use super::{AFRESH, Lock, first_contact, pairs, retired, simulate};
+use super::{AFRESH, Lock, first_contact, keyed_maps, pairs, retired, simulate};
 use crate::diagnostic::{Code, Diagnostic, Sink};
 use crate::mapping::{Mapping, Placed, StateMapping};
 use crate::model::{Attributes, Fact, Migration, Provider, Resource, Upgrade};
@@ -220,13 +220,15 @@ fn upgrade(
     }
     new.schema_version = new.schema_version.max(old.schema_version);
     let [before, after] = [old, new].map(|one| BTreeSet::from_iter(one.identity_names()));
-    if derived.retyped || !derived.steps.is_empty() || before != after {
+    let is_retyped = derived.retyped || keyed_maps::differ(old, new);
+    if is_retyped || !derived.steps.is_empty() || before != after {
         new.schema_version = version;
         all.entry(version)
             .or_default()
             .derived
             .clone_from(&derived.steps);
     }
+    keyed_maps::enclose(old, new, &mut all);
     let all = all
         .into_iter()
         .map(|(version, one)| Upgrade { version, ..one });

@@ -7,7 +7,7 @@
 //! | Which changes would users notice? | `diff` |
 //! | How do `gen diff` and the changelog list them? | `entries`, `changelog` |
 //! | Which changes does the lock hold back? | `offers` |
-//! | Which schema version and state upgrades does a resource get? | `history`, `derive`, `merged`, `simulate` |
+//! | Which schema version and state upgrades does a resource get? | `history`, `derive`, `keyed_maps`, `merged`, `simulate` |
 //! | Which values may no derived upgrade convert? | `conversions` |
 //! | What is suggested if no upgrade can be derived? | `advice`, `moves` |
 //! | Does the provider rely on a retired behaviour? | `retired` |
@@ -21,6 +21,7 @@ mod diff;
 mod entries;
 mod first_contact;
 mod history;
+mod keyed_maps;
 mod lock;
 mod merged;
 mod moves;

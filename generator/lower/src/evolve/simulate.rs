@@ -43,6 +43,8 @@ pub(super) fn apply_step(attributes: &Attributes, step: &Migration) -> Result<At
     let kind = &mut attribute.kind;
     match step {
         Migration::Move { .. } | Migration::Drop(_) => {}
+        // The model has the list in either case.
+        Migration::ToMap { .. } | Migration::ToList { .. } => {}
         Migration::Wrap(_) => *kind = Kind::List(Box::new(kind.clone())),
         Migration::Unwrap(_) => match kind.clone() {
             Kind::List(element) | Kind::Set(element) => *kind = *element,

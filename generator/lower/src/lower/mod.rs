@@ -34,7 +34,7 @@
 //! | How do these make up the provider? | `assembly` |
 
 mod assembly;
-mod attribute;
+pub(crate) mod attribute;
 mod body;
 mod context;
 mod data_source;

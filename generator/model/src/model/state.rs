@@ -56,7 +56,10 @@ pub struct Upgrade {
 impl Upgrade {
     /// In the order in which they run.
     pub fn steps(&self) -> impl Iterator<Item = &Migration> {
-        self.stated.iter().chain(&self.derived)
+        // Every other step addresses a list where Terraform sees a map.
+        let is_to_list = |step: &&Migration| matches!(step, Migration::ToList { .. });
+        let others = self.derived.iter().filter(move |step| !is_to_list(step));
+        (self.derived.iter().filter(is_to_list).chain(&self.stated)).chain(others)
     }
 }
 
@@ -64,7 +67,10 @@ impl Upgrade {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields, rename_all = "snake_case")]
 pub enum Migration {
-    Move { from: String, to: String },
+    Move {
+        from: String,
+        to: String,
+    },
     Drop(String),
     Wrap(String),
     Unwrap(String),
@@ -72,6 +78,15 @@ pub enum Migration {
     ToInteger(String),
     ToNumber(String),
     ToBoolean(String),
+    /// A list of objects becomes a map by their member `key`. It is always derived.
+    ToMap {
+        path: String,
+        key: String,
+    },
+    ToList {
+        path: String,
+        key: String,
+    },
 }
 
 impl Migration {
@@ -85,7 +100,9 @@ impl Migration {
             | Self::ToString(path)
             | Self::ToInteger(path)
             | Self::ToNumber(path)
-            | Self::ToBoolean(path) => path,
+            | Self::ToBoolean(path)
+            | Self::ToMap { path, .. }
+            | Self::ToList { path, .. } => path,
         }
     }
 

@@ -18,7 +18,11 @@ pub fn kind(attribute: &Attribute) -> String {
         Presence::Constant => "constant",
     };
     let variant = if attribute.is_form() { " variant" } else { "" };
-    format!("{}{variant}, {presence}", type_name(&attribute.kind))
+    let of = match attribute.as_map {
+        true => "map(object)".to_owned(),
+        false => type_name(&attribute.kind),
+    };
+    format!("{of}{variant}, {presence}")
 }
 
 fn type_name(kind: &Kind) -> String {
@@ -262,6 +266,12 @@ fn comparison(attribute: &Attribute) -> Option<String> {
         }
         Equality::Form(form) => format!("compared as {}", validators::format_name(*form)),
         Equality::Unordered => "order causes no diff".to_owned(),
+        Equality::KeyedBy(key) if attribute.as_map => {
+            format!(
+                "the API has a list, and each element's {} is its key",
+                word(key)
+            )
+        }
         Equality::KeyedBy(key) | Equality::MatchedBy(key) => {
             format!("elements are matched by {}", word(key))
         }

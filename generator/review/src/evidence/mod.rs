@@ -7,6 +7,7 @@
 //! | Which properties are around the object? | `envelope` |
 //! | What do examples have beyond their schemas? | `examples` |
 //! | What does it say of constants, and which values may the server rewrite? | `notes` |
+//! | Which lists could be maps? | `keyed_lists` |
 //! | What do the mapping's expressions make of the examples? | `expression`, `difference` |
 //! | Which operations are unused, near a resource or elsewhere? | `nearby`, `surroundings`, `raw`, `uncreated` |
 //! | What does it say of security schemes and common parameters? | `provider` |
@@ -19,6 +20,7 @@ mod difference;
 mod envelope;
 mod examples;
 mod expression;
+mod keyed_lists;
 mod nearby;
 mod notes;
 mod operation;
@@ -192,6 +194,7 @@ impl<'a> Document<'a> {
         rows.extend(self.dropped(managed, &bodies));
         rows.extend(envelope::dropped_by_resource(self, managed));
         rows.extend(notes::rows(self, managed, &bodies));
+        rows.extend(keyed_lists::row(managed));
         rows.extend(data_sources::rows(self, managed));
         rows.extend(nearby::rows(self, managed, &bodies));
         rows.extend(attributes);

@@ -147,11 +147,12 @@ impl Place<'_> {
                     ignored.insert(self.address.to_owned());
                 }
                 Value::list(outlines.iter().enumerate().map(|(index, outline)| {
+                    let plan = plans.get(index).unwrap_or(&Value::Null);
                     let place = Place {
                         address: self.address,
                         outline,
-                        config: configs.get(index).unwrap_or(&Value::Null),
-                        plan: plans.get(index).unwrap_or(&Value::Null),
+                        config: configured_element(attribute, configs, index, plan),
+                        plan,
                     };
                     place.value(attribute, element, ignored)
                 }))
@@ -183,6 +184,22 @@ impl Place<'_> {
             _ => !value_changed(kind, attribute.sameness(), self.plan, self.config),
         }
     }
+}
+
+/// The configuration of the element that is `planned` at `index`. If Terraform sees a map, it is the one with the same key.
+fn configured_element<'a>(
+    list: &Attribute,
+    configs: &'a [Value],
+    index: usize,
+    planned: &Value,
+) -> &'a Value {
+    let in_place = configs.get(index);
+    let found = match list.map_key() {
+        Some(key) => (in_place.into_iter().chain(configs))
+            .find(|config| member(config, key.name) == member(planned, key.name)),
+        None => in_place,
+    };
+    found.unwrap_or(&Value::Null)
 }
 
 /// Whether `plan` has each value of `config`, and no further elements.

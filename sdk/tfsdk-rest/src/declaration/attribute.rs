@@ -320,6 +320,21 @@ impl Attribute {
         self
     }
 
+    /// Shows Terraform a list of objects as a map by their member `key`. Requests, responses and hooks have the list,
+    /// whose equality is [`Equality::KeyedBy`].
+    pub const fn map_by(mut self, key: &'static str) -> Self {
+        self.compared = Compared::by(Equality::KeyedBy(key), &self.kind).mapped();
+        self
+    }
+
+    /// The member set by [`Attribute::map_by`].
+    pub(crate) fn map_key(&self) -> Option<&'static Attribute> {
+        match self.compared {
+            Compared::MappedBy(place) => self.kind.members().get(usize::from(place)),
+            _ => None,
+        }
+    }
+
     /// The semantic equality set by [`Attribute::equality`].
     pub const fn sameness(&self) -> Equality {
         self.compared.equality(&self.kind)

@@ -17,6 +17,8 @@ pub(super) enum Compared {
     Unordered,
     KeyedBy(u16),
     MatchedBy(u16),
+    /// Like `KeyedBy`, for a list that Terraform sees as a map.
+    MappedBy(u16),
 }
 
 impl Compared {
@@ -41,6 +43,14 @@ impl Compared {
         }
     }
 
+    /// The same, with the key of the elements as that of a map.
+    pub(super) const fn mapped(self) -> Self {
+        match self {
+            Self::KeyedBy(place) => Self::MappedBy(place),
+            other => other,
+        }
+    }
+
     /// The equality of an attribute of `kind`, with its key under Terraform's name.
     pub(super) const fn equality(self, kind: &Kind) -> Equality {
         match self {
@@ -51,7 +61,9 @@ impl Compared {
             Self::CaseInsensitive => Equality::CaseInsensitive,
             Self::Form(form) => Equality::Form(form),
             Self::Unordered => Equality::Unordered,
-            Self::KeyedBy(place) => Equality::KeyedBy(members(kind)[place as usize].name),
+            Self::KeyedBy(place) | Self::MappedBy(place) => {
+                Equality::KeyedBy(members(kind)[place as usize].name)
+            }
             Self::MatchedBy(place) => Equality::MatchedBy(members(kind)[place as usize].name),
         }
     }

@@ -22,4 +22,8 @@ pub enum Migration {
     ToNumber(&'static str),
     /// Converts to a boolean.
     ToBoolean(&'static str),
+    /// Turns a list of objects into a map by one of their members: path, member.
+    ToMap(&'static str, &'static str),
+    /// Turns such a map back into a list, in which the member is a string.
+    ToList(&'static str, &'static str),
 }

@@ -19,6 +19,7 @@ use crate::declaration::{self, Custom, Extensions};
 use crate::ephemeral::RestEphemeralType;
 use crate::failure::Failure;
 use crate::resource::wrappers::default_values::WithDefaultsType;
+use crate::resource::wrappers::keyed_maps::{DataSourceWithMapsType, WithMapsType};
 use crate::resource::wrappers::layout::LaidOutType;
 use crate::resource::{RestResourceType, list_resource};
 use async_trait::async_trait;
@@ -351,9 +352,10 @@ impl Provider for RestProvider {
                         None => Box::new(plain),
                     };
                 let defaulted = self.extensions.defaulted(resource.type_name);
-                defaulted.fold(laid_out, |inner, name| {
+                let with_defaults = defaulted.fold(laid_out, |inner, name| {
                     Box::new(WithDefaultsType::new(inner, resource.attributes, name))
-                })
+                });
+                Box::new(WithMapsType::new(with_defaults, resource)) as _
             })
             .chain(
                 self.hand_written(|custom| custom.resources)
@@ -373,7 +375,8 @@ impl Provider for RestProvider {
             .map(|data_source| {
                 let plain = RestDataSourceType::new(data_source)
                     .with_further_reads(self.declaration.resources);
-                Box::new(plain.extended(&self.extensions)) as _
+                let extended = Box::new(plain.extended(&self.extensions));
+                Box::new(DataSourceWithMapsType::new(extended, data_source)) as _
             })
             .chain(
                 self.hand_written(|custom| custom.data_sources)

@@ -136,8 +136,11 @@ fn presence(declared: &Attribute) -> schema::Presence {
     }
 }
 
-/// The member that identifies the objects of a list or set, if it can be configured.
+/// The member that identifies the objects of a list or set, if it can be configured. A map needs none.
 fn key(declared: &Attribute) -> Option<&'static str> {
+    if declared.map_key().is_some() {
+        return None;
+    }
     let (Kind::List(Kind::Object(members)) | Kind::Set(Kind::Object(members))) = declared.kind
     else {
         return None;

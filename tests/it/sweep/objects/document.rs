@@ -162,6 +162,10 @@ impl Draw {
         if self.has(Feature::Shared) {
             attributes["pools"] = json!({"own": "listed"});
         }
+        if self.has(Feature::Map) {
+            attributes["pools"]["type"] = json!("map");
+            attributes["pools"]["order"] = json!({"key": "name"});
+        }
         // The `maxItems` of a list operation limits a page, and not the collection.
         let limits_page = self.limit == Limit::Documented && self.has(Feature::Listed);
         if self.limit == Limit::InMapping || limits_page && !self.has(Feature::InCreate) {

@@ -54,6 +54,8 @@ pub enum Feature {
     Busy,
     /// `own: listed`
     Shared,
+    /// `type: map`. It is not drawn, because every draw is also run this way.
+    Map,
 }
 
 #[derive(Clone, Debug, Default)]

@@ -13,7 +13,7 @@ use super::draw::Dice;
 use super::judge::Fault;
 use super::transcript::Transcript;
 use super::{in_parallel, number};
-use draw::Draw;
+use draw::{Draw, Feature};
 use serde_json::Value as Json;
 
 /// The mapping of the resource that `seed` draws.
@@ -22,9 +22,10 @@ pub fn entry(seed: u64) -> Json {
 }
 
 /// The seed, the fault and the draw on one line, if the draw fails.
-fn check(seed: u64, is_verbose: bool) -> Option<String> {
+fn check(seed: u64, feature: Option<Feature>, is_verbose: bool) -> Option<String> {
     let dice = &mut Dice(seed);
-    let draw = Draw::new(dice);
+    let mut draw = Draw::new(dice);
+    draw.features.extend(feature);
     let mut builder = tokio::runtime::Builder::new_current_thread();
     let runtime = builder.enable_all().build().unwrap();
     let transcript = Transcript::new(&format!("objects.{seed}"), is_verbose);
@@ -36,8 +37,17 @@ fn check(seed: u64, is_verbose: bool) -> Option<String> {
 
 #[test]
 fn a_failure_loses_nothing_and_the_next_apply_finishes() {
+    check_all(None);
+}
+
+#[test]
+fn the_same_holds_for_a_list_as_a_map() {
+    check_all(Some(Feature::Map));
+}
+
+fn check_all(feature: Option<Feature>) {
     let (first, count) = (number("SEED", 0), number("DRAWS", 40));
-    let results = in_parallel(first, count, |seed| check(seed, count == 1));
+    let results = in_parallel(first, count, |seed| check(seed, feature, count == 1));
     let failures = Vec::from_iter(results.into_iter().flatten());
     let summary = format!(
         "of {count} draws from SEED={first}, {} fail",

@@ -42,7 +42,26 @@ impl Run {
     }
 
     pub fn config(&self, pools: &Json) -> Json {
+        let entry = |pool: &Json| {
+            let mut pool = pool.clone();
+            let name = pool.as_object_mut().unwrap().remove("name").unwrap();
+            (name.as_str().unwrap().to_owned(), pool)
+        };
+        let pools = match pools.as_array().filter(|_| self.draw.has(Feature::Map)) {
+            Some(all) => Json::from_iter(all.iter().map(entry)),
+            None => pools.clone(),
+        };
         json!({"name": format!("cluster {}", self.name), "pools": pools})
+    }
+
+    /// Whether a warning of the plan is about the configured `pool`, which is at `index` of the list.
+    fn is_announced(&self, plan: &Plan, index: usize, pool: &Json) -> bool {
+        let place = match self.draw.has(Feature::Map) {
+            true => format!("pools[{}]", pool["name"]),
+            false => format!("pools[{index}]"),
+        };
+        let mut warnings = plan.warnings.iter();
+        warnings.any(|one| one.to_string().contains(&place))
     }
 
     pub fn state(&self) -> Vec<Json> {
@@ -50,9 +69,7 @@ impl Run {
             .core
             .state(CLUSTER)
             .map(|instance| instance.get("/pools"));
-        pools
-            .and_then(|all| all.as_array().cloned())
-            .unwrap_or_default()
+        listed(&pools.unwrap_or_default())
     }
 
     pub async fn step(&mut self, step: &Step) -> Result<(), Fault> {
@@ -139,7 +156,7 @@ impl Run {
                 self.judge_result(step).map(|()| true)
             }
             Err(Failure::Errors(errors))
-                if had_trouble || removes_recreated(step, &plan, &before) =>
+                if had_trouble || removes_recreated(self, step, &plan, &before) =>
             {
                 let text = format!("{errors:?}");
                 require(!text.contains("hunter-"), Kind::SecretShown, || {
@@ -155,7 +172,7 @@ impl Run {
     /// such pools, as after an import.
     fn takeovers_of_passwords(&self, step: &Step, plan: &Plan, pools: &[Pool]) -> Vec<String> {
         let prior: Json = serde_json::from_str(&to_json(&plan.prior)).unwrap();
-        let listed = Vec::from_iter(prior["pools"].as_array().into_iter().flatten());
+        let listed = listed(&prior["pools"]);
         let taken = step.pools.iter().flatten().filter(|pool| {
             self.draw.has(Feature::Shared)
                 && pool["password"].is_string()
@@ -185,12 +202,7 @@ impl Run {
                 Some((index, new)) => {
                     let is_needed =
                         new["zone"] != old.values["zone"] || self.draw.update == Update::None;
-                    let place = format!("pools[{index}]");
-                    is_needed
-                        && plan
-                            .warnings
-                            .iter()
-                            .any(|one| one.to_string().contains(&place))
+                    is_needed && self.is_announced(plan, index, new)
                 }
                 None => {
                     let was_seen = planned.iter().any(|one| one.serial == old.serial);
@@ -263,15 +275,28 @@ impl Run {
     }
 }
 
+/// The pools of a state, each with its name.
+fn listed(pools: &Json) -> Vec<Json> {
+    let Json::Object(entries) = pools else {
+        return pools.as_array().cloned().unwrap_or_default();
+    };
+    let named = |(name, pool): (&String, &Json)| {
+        let mut pool = pool.clone();
+        pool["name"] = json!(name);
+        pool
+    };
+    entries.iter().map(named).collect()
+}
+
 /// Whether the plan removes or replaces the pool that someone has created again since, which is the first.
-fn removes_recreated(step: &Step, plan: &Plan, pools: &[Pool]) -> bool {
+fn removes_recreated(run: &Run, step: &Step, plan: &Plan, pools: &[Pool]) -> bool {
     let (Some(Intrusion::Recreate), Some(wanted), Some(pool)) =
         (step.before_apply, &step.pools, pools.first())
     else {
         return false;
     };
     let position = wanted.iter().position(|own| own["name"] == pool.name());
-    position.is_none_or(|index| format!("{:?}", plan.warnings).contains(&format!("pools[{index}]")))
+    position.is_none_or(|index| run.is_announced(plan, index, &wanted[index]))
 }
 
 pub async fn run(draw: &Draw, steps: &[Step], mut transcript: Transcript) -> Result<(), Fault> {

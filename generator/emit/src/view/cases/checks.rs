@@ -1,7 +1,7 @@
 //! Computes `tests/checks.yaml`, the additions to each resource's lifecycle test: an argument to remove, data sources
 //! to read, and the values to use on a real server.
 
-use super::{reset, wrap_blocks};
+use super::{present, reset};
 use crate::infer::{key, parameters};
 use crate::model::{
     self, Attribute, AttributeMap, Authentication, DataSource, Kind, Method, OnDestroy, Presence,
@@ -65,7 +65,7 @@ pub fn removal(resource: &Resource, wanted: impl Fn(&str) -> bool) -> Values {
         .filter(|_| resource.operations.update.is_some() && resource.operations.read.is_some())
         .filter(|(name, _)| wanted(name) && !is_part_of_id(name));
     let mut removals = candidates.map(|(name, mut value)| {
-        wrap_blocks(resource, name, &mut value);
+        present(resource, name, &mut value);
         Values::from_iter([(name.clone(), value)])
     });
     removals

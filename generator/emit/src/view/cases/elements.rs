@@ -17,9 +17,12 @@ pub fn edit(name: &str, list: &Attribute, case: &mut Case) -> Option<()> {
     };
     let mut others = [of_key.after, of_key.before].into_iter();
     let removed = others.find(|other| other[key] != before[key])?;
-    case.create
-        .insert(name.to_owned(), json!([before, removed]));
-    case.update.insert(name.to_owned(), json!([after]));
+    let [created, updated] = [json!([before, removed]), json!([after])].map(|mut value| {
+        list.write_as_maps(&mut value);
+        value
+    });
+    case.create.insert(name.to_owned(), created);
+    case.update.insert(name.to_owned(), updated);
     Some(())
 }
 

@@ -158,12 +158,23 @@ impl Writer<'_> {
                     .filter(|_| address != self.owner.root)
                     .map(str::to_owned);
                 let shared = own.or_else(|| Some(format!("{}.{name}", object.shared?)));
-                self.object(&Object {
+                let mut attributes = show_all(members, *shown);
+                let key = attribute
+                    .map_key()
+                    .and_then(|(name, _)| attributes.remove_entry(name));
+                let element = Object {
                     address: &address,
-                    attributes: &show_all(members, *shown),
+                    attributes: &attributes,
                     is_replaced: object.is_replaced || attribute.replaces,
                     shared: shared.as_deref(),
-                });
+                };
+                if let Some((name, (key, shown))) = key {
+                    self.text
+                        .push_str("The key of the map, which is no attribute of its elements:\n\n");
+                    self.item(&element, name, key, shown);
+                    self.text.push('\n');
+                }
+                self.object(&element);
             }
         }
     }
@@ -225,6 +236,7 @@ impl Writer<'_> {
             .and_then(|address| self.blocks.get(address))
         {
             Some(nesting) => block_kind(text, attribute, *nesting),
+            None if attribute.as_map => text.push_str("Attributes Map"),
             None => kind(text, &attribute.kind),
         }
         text.extend(marks(attribute, shown, object, self.marks_replacement));

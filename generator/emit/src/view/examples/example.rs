@@ -100,10 +100,54 @@ fn lines<'m>(members: impl IntoIterator<Item = &'m Member>, key: fn(&str) -> Str
 
 /// The body of a resource: its attributes, and then its blocks.
 pub fn resource_body(resource: &model::Resource, members: &[Member]) -> String {
-    let blocks = &resource.state.blocks;
+    let mut members = members.to_vec();
+    write_as_maps(&resource.attributes, &mut members);
+    let (blocks, members) = (&resource.state.blocks, &members[..]);
     let mut text = body(members.iter().filter(|one| !blocks.contains_key(&one.name)));
     nested_blocks(&mut text, blocks, "", members);
     text
+}
+
+/// Converts the lists that Terraform sees as maps.
+fn write_as_maps(attributes: &model::AttributeMap, members: &mut [Member]) {
+    fn inside(attributes: &model::AttributeMap, sample: &mut Sample) {
+        match sample {
+            Sample::Object(members) => write_as_maps(attributes, members),
+            Sample::List(all) => all.iter_mut().for_each(|one| inside(attributes, one)),
+            Sample::Map(all) => all.iter_mut().for_each(|(_, one)| inside(attributes, one)),
+            _ => {}
+        }
+    }
+    for member in members {
+        let Some((attribute, sample)) = attributes.get(&member.name).zip(member.value.as_mut())
+        else {
+            continue;
+        };
+        if let Some(attributes) = attribute.kind.object() {
+            inside(attributes, sample);
+        }
+        if let (Some((key, _)), Sample::List(elements)) = (attribute.map_key(), &*sample) {
+            let entries = BTreeMap::from_iter(elements.iter().filter_map(|one| entry(key, one)));
+            *sample = Sample::Expression(hcl::braces(&assignments(entries)));
+        }
+    }
+}
+
+/// The key and the value of an element in its map.
+fn entry(key: &str, element: &Sample) -> Option<(String, String)> {
+    let Sample::Object(members) = element else {
+        return None;
+    };
+    let (keys, others): (Vec<_>, Vec<_>) = members.iter().partition(|one| one.name == key);
+    let key = match keys.first().and_then(|one| one.value.as_ref()) {
+        Some(Sample::Expression(expression)) => format!("({expression})"),
+        sample => hcl::key(
+            &sample
+                .and_then(Sample::single)
+                .unwrap_or_else(|| key.to_owned()),
+        ),
+    };
+    Some((key, hcl::braces(&lines(others, hcl::key))))
 }
 
 fn nested_blocks(

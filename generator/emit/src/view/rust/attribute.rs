@@ -178,7 +178,9 @@ fn element(name: &str, attribute: &model::Attribute, object: String) -> Expressi
         model::Clear::ByBody => chain,
         clear => chain.method("clear", [atom(format!("Clear::{clear:?}"))]),
     };
-    if let Some(equality) = equality(attribute) {
+    if let (model::Equality::KeyedBy(key), true) = (&attribute.equality, attribute.as_map) {
+        chain = chain.method("map_by", [string(key)]);
+    } else if let Some(equality) = equality(attribute) {
         chain = chain.method("equality", [equality]);
     }
     if !attribute.validators.is_empty() {

@@ -37,6 +37,12 @@ pub fn history(mut chain: Expression, resource: &Resource) -> Expression {
 fn migration(step: &Migration) -> Expression {
     let variant = match step {
         Migration::Move { from, to } => return call("Migration::Move", [string(from), string(to)]),
+        Migration::ToMap { path, key } => {
+            return call("Migration::ToMap", [string(path), string(key)]);
+        }
+        Migration::ToList { path, key } => {
+            return call("Migration::ToList", [string(path), string(key)]);
+        }
         Migration::Drop(_) => "Migration::Drop",
         Migration::Wrap(_) => "Migration::Wrap",
         Migration::Unwrap(_) => "Migration::Unwrap",

@@ -58,6 +58,7 @@ pub fn encode_json(kind: &Kind, value: &mut Json) {
 /// Null leaves an argument out.
 fn encode_argument(attributes: &AttributeMap, path: &str, value: &mut Json) {
     if let Some(attribute) = attributes.find(path).filter(|_| !value.is_null()) {
+        attribute.write_as_lists(value);
         encode_json(&attribute.kind, value);
     }
 }

@@ -174,7 +174,10 @@ pub(super) fn newly_required(path: &str, log: &mut ChangeLog) {
 /// Records the changes that affect references to the attribute: type, sensitivity and deprecation.
 fn value(old: &Attribute, new: &Attribute, path: &str, log: &mut ChangeLog) {
     log.deprecation(path, &old.deprecated, &new.deprecated);
-    let (from, to) = (type_name(&old.kind), type_name(&new.kind));
+    let [from, to] = [old, new].map(|one| match one.map_key() {
+        Some((key, _)) => format!("map of object by `{key}`"),
+        None => type_name(&one.kind),
+    });
     let what = format!("changed its type from {from} to {to}");
     match () {
         () if from == to => {}

@@ -39,13 +39,15 @@ pub fn because(api: &Api, field: &Field, name: &str, shapes: &Shapes) -> Option<
     } else {
         return None;
     };
-    let is_ordered = name
-        .split('_')
-        .any(|word| ordering::ORDERED_NAMES.contains(&word))
-        || shapes
-            .all()
-            .any(|one| prose::mentions_order(&one.description));
-    (!is_ordered).then_some(because)
+    let descriptions = shapes.all().map(|one| &*one.description);
+    (!seems_ordered(name, descriptions)).then_some(because)
+}
+
+/// Whether the name of an array, or one of its descriptions, suggests that its order matters.
+pub fn seems_ordered<'a>(name: &str, mut descriptions: impl Iterator<Item = &'a str>) -> bool {
+    let mut words = name.split('_');
+    words.any(|word| ordering::ORDERED_NAMES.contains(&word))
+        || descriptions.any(prose::mentions_order)
 }
 
 /// The schemas as if they forbade duplicates.

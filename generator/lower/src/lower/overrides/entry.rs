@@ -3,6 +3,7 @@
 
 use super::Entries;
 use super::constraints;
+use super::keyed_map;
 use super::retype::{self, Around, retype};
 use crate::diagnostic::{Code, Diagnostic, Sink};
 use crate::infer;
@@ -42,6 +43,10 @@ pub fn apply(attributes: &mut AttributeMap, resource: &str, entries: &Entries, s
                 )
                 .at(&entry.position.child(key), "configured here")
                 .help(format!("change or remove `{key}`")),
+            ),
+            Err(Refusal::NoKey(list)) => sink.push(
+                keyed_map::lacks_key(&list, (resource, address))
+                    .at(&entry.position.child("type"), "configured here"),
             ),
             Err(Refusal::Unknown(known)) => {
                 let mut message = format!("`{resource}` has no attribute `{address}`");
@@ -103,7 +108,9 @@ pub fn apply_to_data_source(
             server_default: false,
             write_only: None,
             equality: None,
-            order: None,
+            // A data source has the same maps, where its elements have the key.
+            order: entry.order.clone().filter(|_| keyed_map::is_stated(entry)),
+            typed_by_rule: entry.typed_by_rule || keyed_map::is_stated(entry),
             // A write-only value is hidden in data sources too. Their elements are in a list, where Terraform allows
             // no dynamic type.
             of: entry.of.map(|of| match of {
@@ -147,6 +154,18 @@ fn change(
     entry: &AttributeMapping,
     around: Around,
 ) -> Result<(), Refusal> {
+    let becomes_map = keyed_map::is_requested(attribute, entry);
+    if becomes_map && entry.typed_by_rule && !keyed_map::fits(attribute, entry) {
+        let others = AttributeMapping {
+            of: None,
+            order: None,
+            ..entry.clone()
+        };
+        return change(attribute, &others, around);
+    }
+    if becomes_map && !matches!(entry.order, Some(Order::Key(_))) {
+        return Err(Refusal::NoKey(Box::new(attribute.clone())));
+    }
     super::expression::forget_documented_values(attribute, entry);
     // Validators go first, because the value of `const` must pass the mapping's validators and not the replaced ones.
     constraints::validate(attribute, entry);
@@ -189,6 +208,9 @@ fn change(
         Some(Order::Ignored) => attribute.equality = Equality::Unordered,
         Some(Order::Key(key)) => attribute.equality = Equality::KeyedBy(key.clone()),
         None => {}
+    }
+    if becomes_map {
+        keyed_map::apply(attribute);
     }
     let example =
         super::example::stated(entry, attribute).map_err(|why| Refusal::Misfit("example", why))?;
@@ -265,6 +287,8 @@ enum Refusal {
     NeverSent(&'static str),
     /// The type does not fit, for this reason.
     NoType(&'static str),
+    /// This list of objects is to be a map, and the entry names no key.
+    NoKey(Box<Attribute>),
     /// This key does not fit, for this reason.
     Misfit(&'static str, &'static str),
     /// The new name belongs to another attribute.

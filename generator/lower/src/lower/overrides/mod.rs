@@ -3,7 +3,7 @@
 //! | Question | Modules |
 //! | --- | --- |
 //! | Which entry applies to an attribute, directly or by a pattern? | `entry`, `rules` |
-//! | What is it called, and which type does it have? | `renaming`, `retype`, `layout` |
+//! | What is it called, and which type does it have? | `renaming`, `retype`, `keyed_map`, `layout` |
 //! | Who sets it, and how is it planned and validated? | `settings`, `constraints`, `ownership` |
 //! | How is its value converted for the API? | `wire_form`, `expression` |
 //! | How do secrets stay hidden, and when are they sent again? | `secrets`, `write_only_version` |
@@ -18,6 +18,7 @@ pub mod entry;
 mod example;
 mod expression;
 pub mod inapplicable;
+mod keyed_map;
 pub mod layout;
 pub mod ownership;
 pub mod renaming;

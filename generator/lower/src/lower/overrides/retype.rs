@@ -214,6 +214,12 @@ fn collection(
     to: Option<Primitive>,
 ) -> Result<Kind, &'static str> {
     let element = match (&attribute.kind, container, to) {
+        // The model keeps the list that the API has, and `keyed_map` marks it.
+        (Kind::List(from) | Kind::Set(from), Container::Map, None)
+            if attribute.is_list_of_objects() =>
+        {
+            return Ok(Kind::List(from.clone()));
+        }
         (Kind::List(from) | Kind::Set(from), Container::List | Container::Set, _)
         | (Kind::Map(from), Container::Map, _) => {
             to.map_or_else(|| Ok(Kind::clone(from)), |to| to_scalar(from, to))?

@@ -14,6 +14,7 @@ use crate::exchange::{Exchange, check_types};
 use crate::failure::Failure;
 use crate::resource::identity::evidence::{self, Evidence, Source, WHOLE_BODY};
 use crate::resource::lookup::candidates;
+use crate::resource::wrappers::keyed_maps::Maps;
 use crate::resource::{identity, read};
 use crate::schema::timeouts;
 use crate::value::{fill, nothing};
@@ -70,14 +71,14 @@ impl RestListResource {
         Ok(Some(ListItem {
             display_name: exchange.shown_text(name).to_string(),
             identity,
-            resource: Some(self.in_terraform_schema(state)),
+            resource: Some(self.in_terraform_schema(state)?),
             ..ListItem::default()
         }))
     }
 
-    /// The state in the layout that users see: with blocks, and with the provider's default entries, such as tags,
+    /// The state in the layout that users see: with blocks and maps, and with the provider's default entries, such as tags,
     /// split from the resource's own.
-    fn in_terraform_schema(&self, mut state: Value) -> Value {
+    fn in_terraform_schema(&self, mut state: Value) -> Result<Value, Failure> {
         let no_previous_state = &Value::Null;
         if let Some(translator) = &self.translator {
             state = translator.presented(state, no_previous_state);
@@ -85,7 +86,7 @@ impl RestListResource {
         for split in &self.splits {
             state = split.presented(state, no_previous_state);
         }
-        state
+        Maps::of(self.resource.declaration.attributes).only_presented(state)
     }
 }
 

@@ -7,13 +7,29 @@
 //! | `Drop("size")` | `"size": 1` | `"size": null` |
 //! | `Wrap("tag")`, and the reverse for `Unwrap` | `"tag": "a"` | `"tag": ["a"]` |
 //! | `ToInteger("port")` | `"port": "80"` | `"port": 80` |
+//! | `ToMap("ports", "name")`, and the reverse for `ToList` | `"ports": [{"name": "a", "to": 1}]` | `"ports": {"a": {"to": 1}}` |
 
 use crate::declaration::Migration;
+use std::collections::BTreeSet;
 use tfsdk::Number;
 use tfsdk::value::json::Json;
 
-/// Why a value cannot be migrated. It never contains the value, which may be a secret.
-pub(crate) type Outcome = Result<(), &'static str>;
+/// Why a value cannot be migrated.
+#[derive(Debug, PartialEq, Eq)]
+pub(crate) enum Obstacle {
+    /// The reason never contains the value, which may be a secret.
+    Because(&'static str),
+    /// Two elements have this value in the member that is to be their key.
+    DuplicateKey(String),
+}
+
+impl From<&'static str> for Obstacle {
+    fn from(reason: &'static str) -> Self {
+        Self::Because(reason)
+    }
+}
+
+pub(crate) type Outcome = Result<(), Obstacle>;
 
 /// Applies one migration step to `state`.
 pub(super) fn apply(step: Migration, state: &mut Json) -> Outcome {
@@ -22,6 +38,8 @@ pub(super) fn apply(step: Migration, state: &mut Json) -> Outcome {
         Migration::Move(_, to) => {
             return relocate(state, &path, &to.split('.').collect::<Vec<_>>());
         }
+        Migration::ToMap(_, key) => return visit(state, &path, &|list| to_map(list, key)),
+        Migration::ToList(_, key) => return visit(state, &path, &|map| to_list(map, key)),
         Migration::Drop(_) => |value| {
             *value = Json::Null;
             Ok(())
@@ -49,7 +67,9 @@ pub(super) fn path_of(step: Migration) -> &'static str {
         | Migration::ToString(path)
         | Migration::ToInteger(path)
         | Migration::ToNumber(path)
-        | Migration::ToBoolean(path) => path,
+        | Migration::ToBoolean(path)
+        | Migration::ToMap(path, _)
+        | Migration::ToList(path, _) => path,
     }
 }
 
@@ -124,9 +144,45 @@ fn take(value: &mut Json, path: &[&str]) -> Result<Json, &'static str> {
 
 fn only_element(value: &mut Json) -> Outcome {
     match value {
-        Json::Array(all) if all.len() > 1 => return Err("it has more than one element"),
+        Json::Array(all) if all.len() > 1 => return Err("it has more than one element".into()),
         Json::Array(all) => *value = all.pop().unwrap_or_default(),
         _ => {}
+    }
+    Ok(())
+}
+
+/// The map has its keys in the order of the list.
+fn to_map(value: &mut Json, key: &str) -> Outcome {
+    let Json::Array(elements) = value else {
+        return Ok(());
+    };
+    let mut seen = BTreeSet::new();
+    let entries = std::mem::take(elements).into_iter().map(|mut element| {
+        let member = element
+            .as_object_mut()
+            .and_then(|all| all.shift_remove(key));
+        let text = member.and_then(|member| member.scalar_text());
+        let text = text.ok_or(Obstacle::Because("one of its elements has no key"))?;
+        match seen.insert(text.clone()) {
+            true => Ok((text, element)),
+            false => Err(Obstacle::DuplicateKey(text)),
+        }
+    });
+    *value = entries.collect::<Result<Json, Obstacle>>()?;
+    Ok(())
+}
+
+fn to_list(value: &mut Json, key: &str) -> Outcome {
+    if let Json::Object(entries) = value {
+        let elements = std::mem::take(entries)
+            .into_iter()
+            .map(|(text, mut element)| {
+                if let Some(members) = element.as_object_mut() {
+                    members.insert(key.to_owned(), Json::String(text));
+                }
+                element
+            });
+        *value = Json::Array(elements.collect());
     }
     Ok(())
 }

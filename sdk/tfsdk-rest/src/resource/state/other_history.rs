@@ -43,8 +43,16 @@ pub(crate) fn reconcile(
         surplus: request.surplus.to_vec(),
         missing: request.missing.to_vec(),
     };
+    // The other steps expect lists where the state has maps.
+    let maps = Vec::from_iter(current_maps(resource));
+    for (path, key) in maps.iter().rev() {
+        let _ = apply(Migration::ToList(path, key), &mut state);
+    }
     for step in resource.upgrades.iter().flat_map(|(_, steps)| *steps) {
         differences.catch_up(resource, *step, &mut state);
+    }
+    for (path, key) in maps {
+        let _ = apply(Migration::ToMap(path, key), &mut state);
     }
     let Some(lost) = differences.lost(resource, version) else {
         response.json = Some(state.to_string());
@@ -59,6 +67,16 @@ pub(crate) fn reconcile(
              pull`, raise `serial` there, and run `terraform state push`."
         ),
     );
+}
+
+/// The paths and keys of the lists that Terraform sees as maps, the inner ones first. The last upgrade ends with them.
+fn current_maps(resource: &Resource) -> impl Iterator<Item = (&'static str, &'static str)> {
+    let last = resource.upgrades.last().into_iter();
+    let steps = last.flat_map(|(_, steps)| *steps);
+    steps.filter_map(|step| match *step {
+        Migration::ToMap(path, key) => Some((path, key)),
+        _ => None,
+    })
 }
 
 /// The attribute address for the path of a step: `rules.*.port` becomes `rules.port`.
@@ -121,6 +139,9 @@ impl Differences {
         let mut targets = Vec::new();
         for (since, steps) in resource.upgrades {
             for step in *steps {
+                if matches!(step, Migration::ToList(..) | Migration::ToMap(..)) {
+                    continue;
+                }
                 // A later step may move or drop an earlier target.
                 targets.retain(|target| *target != address(path_of(*step)));
                 if let Migration::Move(_, to) = step

@@ -3,8 +3,9 @@
 //!
 //! With steps declared for the versions 1, 2 and 3, a state of version 1 gets those of 2 and 3, in that order.
 
-use super::migration::{apply, path_of};
-use crate::declaration::Resource;
+use super::migration::{Obstacle, apply, path_of};
+use crate::declaration::{Attribute, Resource};
+use crate::value::plain_text::one_line;
 use tfsdk::Diagnostics;
 use tfsdk::resource::{MoveStateRequest, MoveStateResponse};
 use tfsdk::value::json::Json;
@@ -19,7 +20,19 @@ pub(crate) fn between(
     let upgrades = resource.upgrades.iter();
     for (version, steps) in upgrades.filter(|(version, _)| from < *version && *version <= to) {
         for step in *steps {
-            apply(*step, &mut state).map_err(|because| {
+            apply(*step, &mut state).map_err(|obstacle| {
+                let because = match obstacle {
+                    Obstacle::Because(reason) => reason.to_owned(),
+                    Obstacle::DuplicateKey(key)
+                        if is_shown(resource.attributes, path_of(*step)) =>
+                    {
+                        format!(
+                            "two of its elements have the key \"{}\"",
+                            one_line(&key, 200)
+                        )
+                    }
+                    Obstacle::DuplicateKey(_) => "two of its elements have the same key".to_owned(),
+                };
                 Diagnostics::from_error(
                     format!("Cannot upgrade the state of {}", resource.type_name),
                     format!(
@@ -33,6 +46,18 @@ pub(crate) fn between(
         }
     }
     Ok(state.to_string())
+}
+
+/// Whether plans show the value at the `path` of a step. One that the schema no longer has may have been a secret.
+fn is_shown(attributes: &'static [Attribute], path: &str) -> bool {
+    let mut names = path.split('.').filter(|name| *name != "*");
+    let members = names.try_fold(attributes, |members, name| {
+        let found = members
+            .iter()
+            .find(|one| one.name == name && !one.sensitive)?;
+        Some(found.kind.members())
+    });
+    members.is_some()
 }
 
 /// Accepts the state of a former type name or of the provider that this one replaces (the *predecessor*), whose schema

@@ -33,6 +33,16 @@ pub(super) async fn create(
         }
         present_paths(&mut response.diagnostics);
     };
+    create_with(inner, declared, response, present).await;
+}
+
+/// Converts the whole response with `present`.
+pub(super) async fn create_with(
+    inner: &dyn Resource,
+    declared: CreateRequest<'_>,
+    response: &mut CreateResponse,
+    present: impl Fn(&mut CreateResponse),
+) {
     let guard = PresentOnDrop { response, present };
     inner.create(declared, guard.response).await;
 }

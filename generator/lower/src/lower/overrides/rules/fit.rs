@@ -6,6 +6,7 @@ use crate::lower::attribute::relocated;
 use crate::lower::overrides::constraints::{self};
 use crate::lower::overrides::example;
 use crate::lower::overrides::expression;
+use crate::lower::overrides::keyed_map;
 use crate::lower::overrides::retype::{self, Around};
 use crate::lower::overrides::wire_form;
 use crate::mapping::{AttributeMapping, Container, Order, Rule, Typed};
@@ -71,6 +72,9 @@ pub fn keys<'r>(
         "own" => is_tracked && is_input && outcome.is_some_and(has_distinct_elements),
         "kept_by" => owner == Owner::Resource && is_input,
         "undocumented" => attribute.is(Fact::MappedSchema),
+        "type" | "order" if keyed_map::is_requested(attribute, rule) => {
+            owner != Owner::Call && keyed_map::fits(attribute, rule)
+        }
         "type" if rule.reference_key().is_some() => attribute.is(Fact::MappedReference),
         "type" if converts && attribute.kind.is_scalar() => true,
         "type" if rule.of.is_none() => attribute.is(Fact::MappedSchema),

@@ -70,6 +70,7 @@ pub fn merge(pair: Pair<'_>, renames: &mut Renames) -> Attribute {
     let mut merged = decisions::combine(adjusted, &place);
     adjusted.merge_members(&mut merged, &place, renames);
     decisions::keep_element_key(adjusted, &mut merged);
+    merged.require_map_key();
     pair.explained(merged)
 }
 

@@ -1,0 +1,99 @@
+//! Keeps the order of each list that is presented as a map. Requests then reorder nothing, and the facts that the private
+//! state has about an element by its position stay with it.
+//!
+//! | Order so far | Keys | List |
+//! | --- | --- | --- |
+//! | none, or `b, c` | `a, b, c` | `a, b, c`: a sorted list stays sorted |
+//! | `c, b`, from an import or an upgraded list | `a, b, c` | `c, b, a`: new elements come last |
+
+use super::Maps;
+use crate::declaration::Attribute;
+use crate::value::from_text;
+use std::collections::BTreeMap;
+use tfsdk::value::json::Json;
+use tfsdk::{AttributePath, PrivateState, Step, Value};
+
+const PRIVATE_KEY: &str = "order";
+
+/// The keys of each list that is not sorted, by its presented path.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub(super) struct Order(BTreeMap<String, Vec<String>>);
+
+impl Order {
+    pub(super) fn is_empty(&self) -> bool {
+        self.0.is_empty()
+    }
+
+    /// Notes that the list at `path` has its keys in the order of `texts`. A list inside a set has no path of its own.
+    pub(super) fn record(&mut self, path: &AttributePath, key: &Attribute, texts: Vec<String>) {
+        let is_in_set = (path.steps().iter()).any(|step| matches!(step, Step::Element(_)));
+        if !is_in_set && !texts.is_sorted_by_key(|text| from_text(&key.kind, text)) {
+            self.0.insert(path.to_string(), texts);
+        }
+    }
+
+    /// Sorts the entries of the map at `path`. Numbers are compared as such.
+    pub(super) fn sort(
+        &self,
+        path: &AttributePath,
+        key: &Attribute,
+        entries: &mut [(String, Value)],
+    ) {
+        let known = self.0.get(&path.to_string()).into_iter().flatten();
+        let positions = BTreeMap::from_iter(known.zip(0_usize..));
+        entries.sort_by_cached_key(|(text, _)| {
+            let position = positions.get(text).copied().unwrap_or(usize::MAX);
+            (position, from_text(&key.kind, text))
+        });
+    }
+
+    /// The order in which the JSON of a state has the keys. An upgrade from a list leaves them in the order of that.
+    pub(super) fn of_json(maps: &Maps, state: &Json) -> Self {
+        let mut order = Self::default();
+        order.collect(maps, state, &AttributePath::root());
+        order
+    }
+
+    fn collect(&mut self, maps: &Maps, json: &Json, path: &AttributePath) {
+        for (element, index) in json.as_array().unwrap_or_default().iter().zip(0..) {
+            self.collect(maps, element, &path.index(index));
+        }
+        for (name, node) in &maps.0 {
+            let Some(value) = json.get(name) else {
+                continue;
+            };
+            let path = path.attribute(*name);
+            let Some((key, entries)) = node.key.zip(value.as_object()) else {
+                self.collect(&node.inside, value, &path);
+                continue;
+            };
+            self.record(&path, key, entries.keys().cloned().collect());
+            for (text, entry) in entries {
+                self.collect(&node.inside, entry, &path.key(text));
+            }
+        }
+    }
+
+    /// What cannot be read counts as absent.
+    pub(super) fn load(private: &PrivateState) -> Self {
+        let bytes = private.get_key(PRIVATE_KEY).ok().flatten();
+        let json = bytes.and_then(|bytes| Json::parse_bytes(bytes).ok());
+        let lists = json.iter().filter_map(Json::as_object).flatten();
+        let lists = lists.map(|(path, keys)| {
+            let keys = keys.as_array().unwrap_or_default().iter();
+            (path.clone(), keys.filter_map(Json::scalar_text).collect())
+        });
+        Self(lists.collect())
+    }
+
+    pub(super) fn save(&self, private: &mut PrivateState) {
+        let lists = self.0.iter().map(|(path, keys)| (path, keys.clone()));
+        let text = match self.is_empty() {
+            // An empty value removes the key.
+            true => String::new(),
+            false => lists.collect::<Json>().to_string(),
+        };
+        // The key is not reserved, and the text is JSON.
+        let _ = private.set_key(PRIVATE_KEY, text.as_bytes());
+    }
+}
