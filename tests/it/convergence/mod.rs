@@ -34,6 +34,7 @@ mod nulls;
 mod observed;
 mod origins;
 mod others;
+mod page_or_array;
 mod refreshing;
 mod refusals;
 mod releases;

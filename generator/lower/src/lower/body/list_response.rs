@@ -6,6 +6,7 @@ use crate::infer::{self, responses};
 use crate::lower::decided::{self, OperationKey};
 use crate::lower::field::projection::EACH;
 use crate::mapping::OperationMapping;
+use crate::model::Pages;
 use crate::openapi::{Api, Operation, Shape};
 use crate::source::Position;
 
@@ -40,13 +41,14 @@ fn array(
     let response = list.success()?;
     let is_named = decided::in_operation(entry, &[OperationKey::Call, OperationKey::List]);
     located(api, list, response, entry)
-        .or_else(|| is_named.then(|| in_union(api, response, entry))?)
+        .or_else(|| is_named.then(|| in_union(api, list, response, entry))?)
 }
 
 /// The array in a response that is a union, such as of all objects and a page of them: the variant that has the
-/// mapping's `unwrap`, or else the first list.
+/// mapping's `unwrap`. Otherwise it is a page if requests ask for pages, and the bare array if they do not.
 fn in_union(
     api: &Api,
+    list: &Operation,
     response: &Position,
     entry: Option<&OperationMapping>,
 ) -> Option<(String, Position)> {
@@ -68,10 +70,20 @@ fn in_union(
     let inner = variants(response)
         .into_iter()
         .filter_map(|one| json_pointer::schema_at(api, &one, &pointer));
-    let (below, element) = inner
+    let lists = inner
         .flat_map(|one| variants(&one))
-        .find_map(|one| infer::elements_of_part(api, &one))?;
+        .filter_map(|one| infer::elements_of_part(api, &one));
+    let wants_array = !is_paged(api, list, entry);
+    let (below, element) = lists.min_by_key(|(below, _)| below.is_empty() != wants_array)?;
     Some((pointer + &below, element))
+}
+
+fn is_paged(api: &Api, list: &Operation, entry: Option<&OperationMapping>) -> bool {
+    let stated = entry.and_then(|entry| entry.pagination.as_ref()?.pages.as_ref());
+    match stated {
+        Some(pages) => *pages != Pages::OnePage,
+        None => infer::paging(api, list).is_some() || infer::paging_by_pair(api, list).is_some(),
+    }
 }
 
 fn located(

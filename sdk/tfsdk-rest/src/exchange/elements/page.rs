@@ -66,6 +66,13 @@ impl Elements<'_> {
         if let Some(Json::Array(elements)) = json.pointer_mut(&pointer::of(unwraps)) {
             return Ok(std::mem::take(elements));
         }
+        // An API may wrap its list in a page only if the request has a position, which the first one may lack.
+        if let Json::Array(elements) = json
+            && self.operation.pages.is_some()
+            && !unwraps.contains('*')
+        {
+            return Ok(std::mem::take(elements));
+        }
         let found = unwrap(json, unwraps);
         if found.is_some() || !matches!(json, Json::Object(_) | Json::Null) {
             return Err(Failure::new(format!(
