@@ -15,7 +15,10 @@ const SLOTS: &str = "shelves.slots: {type: map, order: {key: port}}";
 fn shelves(update: &str) -> Json {
     let list = |key: &str, properties: Json| json!({"type": "array", "items": {"type": "object", "required": [key], "properties": properties}});
     let (text, integer) = (json!({"type": "string"}), json!({"type": "integer"}));
-    let slots = list("port", json!({"port": {"type": "integer", "minimum": 1}, "width": integer}));
+    let slots = list(
+        "port",
+        json!({"port": {"type": "integer", "minimum": 1}, "width": integer}),
+    );
     let shelf = json!({"label": text, "note": text, "depth": integer, "slots": slots,
         "id": {"type": "string", "readOnly": true},
         "password": {"type": "string", "writeOnly": true, "format": "password"}});
@@ -53,7 +56,12 @@ fn config(shelves: Json) -> Json {
 
 fn stored(api: &Api, member: &str) -> Json {
     let shelves = api.first()["shelves"].take();
-    shelves.as_array().unwrap().iter().map(|one| one[member].clone()).collect()
+    shelves
+        .as_array()
+        .unwrap()
+        .iter()
+        .map(|one| one[member].clone())
+        .collect()
 }
 
 fn state(api: &Api, pointer: &str) -> Json {
@@ -73,7 +81,9 @@ async fn a_new_element_leaves_the_others_and_their_secrets_alone() {
     for update in ["put", "patch"] {
         let mut api = served(update, &[SHELVES, SLOTS]).await;
         let slots = json!({"10": {"width": 1}, "9": {"width": 2}});
-        let mut config = config(json!({"c": {"password": "hush-c"}, "b": {"slots": slots, "password": "hush-b"}}));
+        let mut config = config(
+            json!({"c": {"password": "hush-c"}, "b": {"slots": slots, "password": "hush-b"}}),
+        );
         api.converges(&config).await;
         let sent = json!([{"port": 9, "width": 2}, {"port": 10, "width": 1}]);
         assert_eq!(stored(&api, "slots")[0], sent);
@@ -86,11 +96,15 @@ async fn a_new_element_leaves_the_others_and_their_secrets_alone() {
         config["shelves"]["a"] = json!({"password": "hush-a"});
         let plan = api.plan(&config).await;
         for label in ["b", "c"] {
-            let [prior, planned] = [&plan.prior, &plan.planned].map(|one| one.member("shelves").member(label));
+            let [prior, planned] =
+                [&plan.prior, &plan.planned].map(|one| one.member("shelves").member(label));
             assert_eq!(prior, planned, "{update}");
         }
         api.converges(&config).await;
-        assert_eq!(stored(&api, "password"), json!(["hush-a", "hush-b", "hush-c"]));
+        assert_eq!(
+            stored(&api, "password"),
+            json!(["hush-a", "hush-b", "hush-c"])
+        );
         assert_eq!(state(&api, "/shelves/b/id"), "s-b");
 
         config["shelves"].as_object_mut().unwrap().remove("b");
@@ -101,14 +115,18 @@ async fn a_new_element_leaves_the_others_and_their_secrets_alone() {
 
 #[tokio::test]
 async fn an_element_of_someone_else_is_drift_unless_the_list_is_shared() {
-    let shared = "shelves: {type: map, order: {key: label}, own: listed}, shelves.password: {ignore: true}";
+    let shared =
+        "shelves: {type: map, order: {key: label}, own: listed}, shelves.password: {ignore: true}";
     for (line, action, labels) in [
         (SHELVES, Action::Update, json!(["b", "c"])),
         (shared, Action::NoOp, json!(["a", "b", "c"])),
     ] {
         let mut api = served("put", &[line]).await;
         api.converges(&config(json!({"b": {}}))).await;
-        api.set("shelves", json!([{"label": "a", "depth": 1}, api.first()["shelves"][0]]));
+        api.set(
+            "shelves",
+            json!([{"label": "a", "depth": 1}, api.first()["shelves"][0]]),
+        );
         assert_eq!(api.plan(&config(json!({"b": {}}))).await.action, action);
         api.converges(&config(json!({"b": {}, "c": {}}))).await;
         assert_eq!(stored(&api, "label"), labels);
@@ -119,7 +137,10 @@ async fn an_element_of_someone_else_is_drift_unless_the_list_is_shared() {
 async fn an_imported_list_keeps_its_order() {
     let mut api = served("put", &[SHELVES, "shelves.password: {ignore: true}"]).await;
     api.converges(&config(json!({"b": {}, "c": {}}))).await;
-    api.set("shelves", json!([{"label": "c", "depth": 1}, {"label": "b", "depth": 2}]));
+    api.set(
+        "shelves",
+        json!([{"label": "c", "depth": 1}, {"label": "b", "depth": 2}]),
+    );
     api.import("w1").await;
     let mut config = config(json!({"b": {"depth": 2}, "c": {"depth": 1}}));
     api.plan(&config).await.expect_empty();
@@ -133,9 +154,21 @@ async fn elements_without_a_key_of_their_own_are_an_error() {
     let sensitive = "shelves: {type: map, order: {key: label}, sensitive: true}";
     let twice = json!([{"label": "oak", "note": "hush"}, {"label": "oak"}]);
     for (line, found, expected) in [
-        (SHELVES, &twice, "two elements with the `label` \"oak\" in `shelves`"),
-        (sensitive, &twice, "two elements with the same `label` in `shelves`"),
-        (SHELVES, &json!([{"label": "b"}, {"note": "hush"}]), "an element without a `label`"),
+        (
+            SHELVES,
+            &twice,
+            "two elements with the `label` \"oak\" in `shelves`",
+        ),
+        (
+            sensitive,
+            &twice,
+            "two elements with the same `label` in `shelves`",
+        ),
+        (
+            SHELVES,
+            &json!([{"label": "b"}, {"note": "hush"}]),
+            "an element without a `label`",
+        ),
     ] {
         let mut api = served("put", &[line]).await;
         let config = config(json!({"b": {}}));
@@ -143,7 +176,10 @@ async fn elements_without_a_key_of_their_own_are_an_error() {
         let before = state(&api, "");
         api.set("shelves", found.clone());
         let error = api.refused_plan(&config).await;
-        assert!(error.contains(expected) && !error.contains("hush"), "{error}");
+        assert!(
+            error.contains(expected) && !error.contains("hush"),
+            "{error}"
+        );
         assert_eq!(state(&api, ""), before);
     }
 }
@@ -158,7 +194,10 @@ async fn a_server_that_doubles_an_element_fails_the_write() {
     };
     let mut api = api(&shelves("put"), &mapping(&[SHELVES]), doubling).await;
     let error = api.fails(&config(json!({"b": {"note": "own"}}))).await;
-    assert!(error.contains("two elements with the `label` \"b\""), "{error}");
+    assert!(
+        error.contains("two elements with the `label` \"b\""),
+        "{error}"
+    );
     assert_eq!(state(&api, "/id"), "w1");
 }
 
@@ -167,12 +206,19 @@ async fn keys_are_validated_as_their_member() {
     let any_case = "shelves.label: {equal: case_insensitive}";
     let mut api = served("put", &[SHELVES, SLOTS, any_case]).await;
     for (shelves, expected) in [
-        (json!({"a": {"slots": {"080": {}}}}), "must be an integer without leading zeros"),
+        (
+            json!({"a": {"slots": {"080": {}}}}),
+            "must be an integer without leading zeros",
+        ),
         (json!({"a": {"slots": {"0": {}}}}), "must be at least 1"),
         (json!({"a": {}, "A": {}}), "have the same `label`"),
         (json!({"a": null}), "null"),
     ] {
-        let error = api.core.validate(WIDGET, config(shelves)).await.unwrap_err();
+        let error = api
+            .core
+            .validate(WIDGET, config(shelves))
+            .await
+            .unwrap_err();
         assert!(error.to_string().contains(expected), "{error}");
     }
 }
@@ -180,7 +226,12 @@ async fn keys_are_validated_as_their_member() {
 #[tokio::test]
 async fn unknown_values_are_planned_at_each_level() {
     let known = config(json!({"a": {"note": "x"}, "b": {"slots": {"1": {"width": 2}}}}));
-    for pointer in ["/shelves", "/shelves/a", "/shelves/a/note", "/shelves/b/slots"] {
+    for pointer in [
+        "/shelves",
+        "/shelves/a",
+        "/shelves/a/note",
+        "/shelves/b/slots",
+    ] {
         let mut api = served("put", &[SHELVES, SLOTS]).await;
         api.converges(&config(json!({"b": {}}))).await;
         let mut open = known.clone();
@@ -198,15 +249,24 @@ async fn a_member_replaces_the_object_only_if_it_changes() {
     api.converges(&config(json!({"b": {"note": "x"}}))).await;
     let added = config(json!({"a": {}, "b": {"note": "x"}}));
     api.plan(&added).await.expect(Action::Update);
-    let plan = api.plan(&config(json!({"a": {}, "b": {"note": "y"}}))).await;
-    assert_eq!(plan.expect(Action::Replace).replace_paths, [r#"shelves["b"].note"#]);
+    let plan = api
+        .plan(&config(json!({"a": {}, "b": {"note": "y"}})))
+        .await;
+    assert_eq!(
+        plan.expect(Action::Replace).replace_paths,
+        [r#"shelves["b"].note"#]
+    );
 }
 
 #[tokio::test]
 async fn data_sources_have_the_maps_too() {
     let mut api = served("put", &[SHELVES, SLOTS]).await;
-    api.converges(&config(json!({"b": {"slots": {"1": {"width": 2}}}}))).await;
-    let one = api.core.read_data_source("acme_widget", json!({"id": "w1"})).await;
+    api.converges(&config(json!({"b": {"slots": {"1": {"width": 2}}}})))
+        .await;
+    let one = api
+        .core
+        .read_data_source("acme_widget", json!({"id": "w1"}))
+        .await;
     let all = api.core.read_data_source("acme_widgets", json!({})).await;
     for widget in [&one.unwrap(), &all.unwrap()["widgets"][0]] {
         assert_eq!(widget["shelves"]["b"]["slots"], json!({"1": {"width": 2}}));
@@ -218,11 +278,14 @@ async fn a_state_is_upgraded_to_maps_through_a_rename_and_back() {
     let document = shelves("put");
     let mut model = regenerated(None, &document, &mapping(&[]));
     let mut api = served("put", &[]).await;
-    let b = json!({"label": "b", "password": "hush", "depth": 1, "slots": [{"port": 1, "width": 2}]});
+    let b =
+        json!({"label": "b", "password": "hush", "depth": 1, "slots": [{"port": 1, "width": 2}]});
     let list = config(json!([{"label": "c"}, b]));
     api.converges(&list).await;
 
-    let map = |secret: &str| config(json!({"c": {}, "b": {secret: "hush", "depth": 1, "slots": {"1": {"width": 2}}}}));
+    let map = |secret: &str| {
+        config(json!({"c": {}, "b": {secret: "hush", "depth": 1, "slots": {"1": {"width": 2}}}}))
+    };
     let renamed = "shelves.password: {rename: pin}";
     for (lines, mut config) in [
         (&[SHELVES, SLOTS][..], map("password")),
@@ -250,12 +313,22 @@ async fn a_state_is_upgraded_to_maps_through_a_rename_and_back() {
 async fn an_upgrade_names_a_duplicate_key_and_keeps_the_state() {
     let document = shelves("put");
     let mut api = served("put", &[]).await;
-    api.converges(&config(json!([{"label": "b", "note": "x"}, {"label": "b", "note": "y"}]))).await;
+    api.converges(&config(
+        json!([{"label": "b", "note": "x"}, {"label": "b", "note": "y"}]),
+    ))
+    .await;
     let before = state(&api, "");
     let lists = regenerated(None, &document, &mapping(&[]));
-    upgrade(&mut api, &regenerated(Some(&lists), &document, &mapping(&[SHELVES]))).await;
+    upgrade(
+        &mut api,
+        &regenerated(Some(&lists), &document, &mapping(&[SHELVES])),
+    )
+    .await;
     let error = api.refused_plan(&config(json!({"b": {}}))).await;
-    assert!(error.contains("two of its elements have the key \"b\""), "{error}");
+    assert!(
+        error.contains("two of its elements have the key \"b\""),
+        "{error}"
+    );
     assert_eq!(state(&api, ""), before);
 }
 
@@ -263,11 +336,20 @@ async fn an_upgrade_names_a_duplicate_key_and_keeps_the_state() {
 fn a_key_that_cannot_be_one_is_refused() {
     for (line, expected) in [
         ("shelves: {type: map}", "order: {key: label}"),
-        ("shelves: {type: map, order: {key: id}}", "the server sets the key"),
-        ("shelves: {type: map, order: {key: password}}", "responses lack the key"),
+        (
+            "shelves: {type: map, order: {key: id}}",
+            "the server sets the key",
+        ),
+        (
+            "shelves: {type: map, order: {key: password}}",
+            "responses lack the key",
+        ),
         ("shelves: {type: map, order: {key: slots}}", "scalar"),
         ("shelves: {type: map, order: {key: lable}}", "no `lable`"),
-        ("shelves: {type: map, order: {key: label}, block: list}", "it is a map"),
+        (
+            "shelves: {type: map, order: {key: label}, block: list}",
+            "it is a map",
+        ),
     ] {
         let (model, messages) = lowered_after(None, &shelves("put"), &mapping(&[line]));
         let text = format!("{messages:?}");

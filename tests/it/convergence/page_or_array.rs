@@ -16,7 +16,8 @@ fn listing(parameters: &[&str], variants: [usize; 2]) -> Json {
         {"items": array, "total": {"type": "integer"}}});
     let both = [array, page];
     list["responses"]["200"] = content(&json!({"anyOf": variants.map(|one| &both[one])}));
-    let parameter = |name| json!({"name": name, "in": "query", "schema": {"type": "integer", "minimum": 1}});
+    let parameter =
+        |name| json!({"name": name, "in": "query", "schema": {"type": "integer", "minimum": 1}});
     list["parameters"] = parameters.iter().map(parameter).collect();
     document
 }
@@ -28,10 +29,20 @@ async fn the_elements_are_found_in_either_shape() {
         for variants in [[0, 1], [1, 0]] {
             let server = FakeApi::scripted_with((), move |_, _: &str, _: &Json| {
                 let all = json!([{"id": "w1", "name": "tea"}]);
-                (200, if returns_pages { json!({"items": all, "total": 1}) } else { all })
+                (
+                    200,
+                    if returns_pages {
+                        json!({"items": all, "total": 1})
+                    } else {
+                        all
+                    },
+                )
             });
             let mut core = attach(&listing(parameters, variants), MAPPING, &server.url).await;
-            let found = core.read_data_source("acme_widgets", json!({})).await.unwrap();
+            let found = core
+                .read_data_source("acme_widgets", json!({}))
+                .await
+                .unwrap();
             assert_eq!(found["widgets"], json!([{"id": "w1", "name": "tea"}]));
         }
     }

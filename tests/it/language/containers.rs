@@ -110,3 +110,18 @@ fn an_argument_with_only_computed_members_is_a_warning() {
         ));
     }
 }
+
+#[test]
+fn a_refused_set_names_the_members_in_the_way() {
+    let lamp = json!({"type": "object", "required": ["watts"], "properties":
+        {"watts": {"type": "integer"}, "serial": {"type": "string", "readOnly": true}}});
+    let row = json!({"type": "object", "required": ["name", "lamp"], "properties":
+        {"name": {"type": "string"}, "lamp": lamp, "lit": {"type": "boolean", "default": false}}});
+    let document = widgets("put", json!({"rows": {"type": "array", "items": row}}));
+    let mapping = mapping(7, "attributes: {rows: {type: set}}");
+    let (model, messages) = lowered_after(None, &document, &mapping);
+    let text = format!("{messages:?}");
+    let members = "`lamp.serial` is computed, `lit` gets a default if it is omitted";
+    assert!(model.is_none() && text.contains(members), "{text}");
+    assert!(text.contains("{type: map, order: {key: name}}"), "{text}");
+}

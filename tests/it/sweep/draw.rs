@@ -315,7 +315,8 @@ impl Draw {
     /// The same draw with its list as a map, if it has one that can be.
     pub fn with_list_as_map(mut self) -> Option<Self> {
         self.features.retain(|one| *one != Feature::HolderOrder);
-        self.features.extend([Feature::HolderOrder, Feature::HolderMap]);
+        self.features
+            .extend([Feature::HolderOrder, Feature::HolderMap]);
         Some(self).filter(Self::is_valid)
     }
 

@@ -102,7 +102,11 @@ fn an_apply_does_so_for_a_list_as_a_map() {
     let (first, count) = (number("SEED", 0), number("DRAWS", 280));
     let rows = in_parallel(first, count, |seed| {
         let (draw, transitions) = scenario(seed);
-        Some(check(seed, (draw.with_list_as_map()?, transitions), count == 1))
+        Some(check(
+            seed,
+            (draw.with_list_as_map()?, transitions),
+            count == 1,
+        ))
     });
     let rows = Vec::from_iter(rows.into_iter().flatten());
     assert!(count < 100 || !rows.is_empty());

@@ -45,10 +45,17 @@ impl Attribute {
     /// or else one with a name such as `name`.
     pub fn likely_map_key(&self) -> Option<&str> {
         let members = self.kind.object()?;
-        let is_required = |name: &&str| members.get(*name).is_some_and(|one| one.presence == Presence::Required);
+        let is_required = |name: &&str| {
+            members
+                .get(*name)
+                .is_some_and(|one| one.presence == Presence::Required)
+        };
         let titles = id::TITLES.iter().copied().filter(is_required);
         let matched_by = self.element_key().map(|(name, _)| name);
-        let mut names = matched_by.into_iter().chain(id::UNIQUE.iter().copied()).chain(titles);
+        let mut names = matched_by
+            .into_iter()
+            .chain(id::UNIQUE.iter().copied())
+            .chain(titles);
         names.find(|name| self.can_be_map_by(name))
     }
 

@@ -47,7 +47,8 @@ fn collect<'a>(attributes: &'a AttributeMap, outer: &[&str], found: &mut Vec<(St
 fn offered_key<'a>(name: &str, list: &'a Attribute) -> Option<&'a str> {
     let is_unordered = matches!(list.kind, Kind::Set(_))
         || matches!(list.equality, Equality::Unordered | Equality::KeyedBy(_));
-    let may_be_ordered = list.has_mapped("order") || seems_ordered(name, [&*list.description].into_iter());
+    let may_be_ordered =
+        list.has_mapped("order") || seems_ordered(name, [&*list.description].into_iter());
     if list.has_mapped("type") || (may_be_ordered && !is_unordered) {
         return None;
     }

@@ -12,7 +12,7 @@ use crate::lower::attribute::{equality, likely_secrets, presence, relocated, uno
 use crate::lower::decided;
 use crate::lower::reference::lookup::unmatched;
 use crate::lower::schema::relations;
-use crate::mapping::{AttributeMapping, Order, ResourceMapping, Typed};
+use crate::mapping::{AttributeMapping, Container, Order, ResourceMapping, Typed};
 use crate::model::{Attribute, AttributeMap, Equality, Fact, Kind, Presence, Sent};
 use crate::source::Position;
 use std::rc::Rc;
@@ -43,6 +43,10 @@ pub fn apply(attributes: &mut AttributeMap, resource: &str, entries: &Entries, s
                 )
                 .at(&entry.position.child(key), "configured here")
                 .help(format!("change or remove `{key}`")),
+            ),
+            Err(Refusal::NoSet(list)) => sink.push(
+                retype::no_set(&list, (resource, address))
+                    .at(&entry.position.child("type"), "configured here"),
             ),
             Err(Refusal::NoKey(list)) => sink.push(
                 keyed_map::lacks_key(&list, (resource, address))
@@ -246,6 +250,9 @@ fn change_type(
         (_, of, Some(stated)) if of.is_none() || attribute.presence != Presence::Computed => {
             retype::replace(attribute, &stated)
         }
+        (Err(_), Some(Typed::Many(Container::Set, None)), _) if attribute.is_list_of_objects() => {
+            return Err(Refusal::NoSet(Box::new(attribute.clone())));
+        }
         (Err(why), ..) => return Err(Refusal::NoType(why)),
     }
     attribute.sensitive = entry.sensitive.unwrap_or(attribute.sensitive);
@@ -287,6 +294,8 @@ enum Refusal {
     NeverSent(&'static str),
     /// The type does not fit, for this reason.
     NoType(&'static str),
+    /// This list of objects is to be a set, which some of its members do not allow.
+    NoSet(Box<Attribute>),
     /// This list of objects is to be a map, and the entry names no key.
     NoKey(Box<Attribute>),
     /// This key does not fit, for this reason.

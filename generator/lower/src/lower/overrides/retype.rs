@@ -1,6 +1,7 @@
 //! Applies the mapping's `type` to a finished attribute, by converting its Terraform type.
 
 use super::constraints;
+use crate::diagnostic::{Code, Diagnostic};
 use crate::lower::attribute::presence;
 use crate::mapping::{AttributeMapping, Container, Primitive, StatedType, Typed};
 use crate::model::{
@@ -8,6 +9,7 @@ use crate::model::{
     Sent, Validator,
 };
 use crate::naming;
+use tfsdk_conventions::suggestion::{Suggestion, Value};
 
 /// Whether an attribute is inside a collection, or only inside objects.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -235,16 +237,63 @@ fn collection(
         }
         _ => return Err(OTHER),
     };
-    let unstable = |one: &Attribute| one.write_only || presence::may_be_computed(one.presence);
-    if container == Container::Set
-        && attribute.presence != Presence::Computed
-        && element.contains(unstable)
-    {
-        return Err(
-            "its elements have computed or write-only values; a list whose `order` is `ignore` works for those",
-        );
+    if container == Container::Set && !members_against_set(attribute, &element).is_empty() {
+        return Err("its elements have computed or write-only values");
     }
     Ok(contained(container, element))
+}
+
+/// The members, by their address in an `element`, for which `list` cannot be a set: Terraform identifies the element of a
+/// set by all of its values.
+pub fn members_against_set<'a>(
+    list: &Attribute,
+    element: &'a Kind,
+) -> Vec<(String, &'a Attribute)> {
+    let is_unstable = |one: &Attribute| one.write_only || presence::may_be_computed(one.presence);
+    let members = element
+        .object()
+        .filter(|_| list.presence != Presence::Computed);
+    let mut found = Vec::new();
+    for (name, member) in members.into_iter().flat_map(|all| all.iter()) {
+        if is_unstable(member) {
+            found.push((name.clone(), member));
+        } else {
+            let inside = members_against_set(list, &member.kind).into_iter();
+            found.extend(inside.map(|(address, one)| (format!("{name}.{address}"), one)));
+        }
+    }
+    found
+}
+
+/// The error for a list that cannot be a set, with the members that are in the way.
+pub fn no_set(list: &Attribute, (resource, address): (&str, &str)) -> Diagnostic {
+    const MOST_NAMED: usize = 5;
+    let members = members_against_set(list, &list.kind);
+    let named = members.iter().take(MOST_NAMED).map(|(name, member)| {
+        let why = match member.presence {
+            _ if member.write_only => "is write-only",
+            Presence::Computed => "is computed",
+            _ => "gets a default if it is omitted",
+        };
+        format!("`{name}` {why}")
+    });
+    let mut named = Vec::from_iter(named).join(", ");
+    if members.len() > MOST_NAMED {
+        named += &format!(", and so on for {} more", members.len() - MOST_NAMED);
+    }
+    let message = format!(
+        "`{address}` of `{resource}` cannot be a set, whose elements must be wholly known in a plan: {named}"
+    );
+    let entry = Suggestion::attribute(resource, address);
+    let help = match list.likely_map_key() {
+        Some(key) => {
+            let order = Value::object([("key", key.into())]);
+            let line = entry.set("type", "map").set("order", order);
+            format!("write {line}, or set `order` to `ignore` in place of `type`")
+        }
+        None => format!("remove `type`, and write {}", entry.set("order", "ignore")),
+    };
+    Diagnostic::error(Code::ModelInvariant, message).help(help)
 }
 
 fn contained(container: Container, element: Kind) -> Kind {
