@@ -65,6 +65,11 @@ pub(crate) fn binding(resource: &model::Resource) -> declared::Binding {
         },
         owns_listed: texts(&resource.owns_listed),
         versions: pairs(&resource.versions),
+        twins: texts(&resource.twins),
+        constraints: slice(resource.constraints.iter().map(|own| {
+            let constraint = declared::constraint(text(&own.jq), text(&own.message));
+            constraint.of(text(&own.of)).at(text(&own.at))
+        })),
         soft_delete: resource.soft_delete.as_ref().map(soft_delete),
         find: optional(&resource.find).map(|list| leak(list)),
         element: resource

@@ -10,14 +10,14 @@
 //! | What is in the provider block? | `setting`, `server`, `authentication`, `login`, `connection`, `path_parameter`, `extensions` |
 //! | Which types are there beside plain resources? | `data_source`, `search`, `action`, `element`, `custom`, `beside` |
 //! | How are an object's attributes stored? | `attributes`, `attribute_map`, `share` |
-//! | Which type and values does an attribute have? | `kind`, `keyed_map`, `validator`, `refused` |
+//! | Which type and values does an attribute have? | `kind`, `keyed_map`, `validator`, `refused`, `constraint` |
 //! | What does changing or removing it do? | `change`, `reset` |
 //! | Where and how do bodies have it? | `wire`, `wire_form`, `expressions` |
 //! | What does a request consist of? | `operation`, `method`, `parameter`, `placeholders`, `paging` |
 //! | What is the key, and where does each placeholder get its value? | `origin`, `slot` |
 //! | How is an object created, updated and destroyed? | `identity`, `update`, `switch`, `precondition`, `exact_writes`, `safeguards`, `destroy` |
 //! | How is it waited for and refreshed? | `waiting`, `refresh` |
-//! | How do Terraform and its registry see a type? | `layout`, `state`, `page` |
+//! | How do Terraform and its registry see a type? | `layout`, `twins`, `state`, `page` |
 //! | Why was something decided, and how surely? | `reasons`, `facts`, `confidence` |
 //! | Which other operations may concern an object? | `unused_updates`, `parents` |
 //! | Which format does `model.yaml` have, and how is an older one read? | `format`, `migration` |
@@ -30,6 +30,7 @@ mod beside;
 mod change;
 mod confidence;
 mod connection;
+mod constraint;
 mod custom;
 mod data_source;
 mod destroy;
@@ -69,6 +70,7 @@ mod state;
 mod switch;
 #[cfg(test)]
 mod tests;
+mod twins;
 mod unused_updates;
 mod update;
 mod validator;
@@ -86,6 +88,7 @@ pub use beside::{Beside, PinnedFile};
 pub use change::Change;
 pub use confidence::{Candidate, Confidence, Doubt};
 pub use connection::Connection;
+pub use constraint::Constraint;
 pub use custom::Custom;
 pub use data_source::{DataSource, Lookup};
 pub use destroy::{Gone, OnDestroy, SoftDelete};
@@ -238,6 +241,11 @@ pub struct Resource {
     /// Write-only attributes, each with the version attribute that triggers sending it again.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     pub versions: BTreeMap<String, String>,
+    /// The secrets that have a write-only twin, such as `password` with `password_wo`.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub twins: Vec<String>,
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub constraints: Vec<Constraint>,
     /// Lists, sets and maps of which Terraform manages only the configured elements.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub owns_listed: Vec<String>,

@@ -9,6 +9,7 @@
 //! | Which names mean an id, a secret, a timestamp or an envelope? | `id`, `secret`, `stamp`, `envelope` |
 //! | What does a status value or an error's text mean? | `status`, `absence` |
 //! | Which arguments does a provider block have? | `control`, `default_values` |
+//! | Which arguments does a write-only twin add? | `twin` |
 //! | How are property paths and templates written? | `property_path`, `pointer`, `placeholder`, `template` |
 //! | Which behaviours of the runtime does a mapping choose? | `safeguard` |
 //! | How is a suggested mapping line printed? | `suggestion` |
@@ -32,6 +33,7 @@ pub mod status;
 pub mod suggestion;
 mod template;
 pub mod text;
+pub mod twin;
 
 pub use safeguard::Safeguard;
 #[doc(hidden)]

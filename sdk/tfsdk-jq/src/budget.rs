@@ -71,6 +71,7 @@ thread_local! {
     static PATH_STEPS_LEFT: Cell<usize> = const { Cell::new(ENDLESS_PATH_STEPS) };
     static STACK_START: Cell<usize> = const { Cell::new(0) };
     static HAS_FOUND_COLLECTION: Cell<bool> = const { Cell::new(false) };
+    static HAS_ORDERED_NULL: Cell<bool> = const { Cell::new(false) };
     static HAS_ITERATED_NULL: Cell<bool> = const { Cell::new(false) };
 }
 
@@ -222,6 +223,15 @@ pub(crate) fn note_found_collection() {
 
 pub(crate) fn note_iterated_null() {
     HAS_ITERATED_NULL.set(true);
+}
+
+pub(crate) fn note_ordered_null() {
+    HAS_ORDERED_NULL.set(true);
+}
+
+/// Whether the run has asked if null is less or greater than something.
+pub(crate) fn has_ordered_null() -> bool {
+    HAS_ORDERED_NULL.get()
 }
 
 pub(crate) fn has_found_collection() -> bool {

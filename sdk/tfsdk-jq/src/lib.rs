@@ -11,6 +11,7 @@
 //! | `library` | The functions that expressions can call |
 //! | `pattern` | Regular expressions |
 //! | `source`, `literals` | Compile an expression, and explain its mistakes |
+//! | `condition`, `reads` | Judge arguments by an expression, and find the ones that it needs |
 //!
 //! Only `gen` and `tfsdk-rest` use this crate, so its items are no stable API.
 #![doc(hidden)]
@@ -18,16 +19,20 @@
 mod access;
 mod arithmetic;
 mod budget;
+mod condition;
 mod json;
 mod library;
 mod literals;
 mod number;
 mod pattern;
+mod reads;
 mod source;
 #[cfg(test)]
 mod tests;
 mod value;
 
+pub use condition::Verdict;
+pub use reads::Reads;
 pub use source::Mistake;
 
 use budget::{Machine, Metered};
@@ -44,6 +49,7 @@ pub struct Program {
     source: String,
     filter: Filter<Machine>,
     outline: source::Outline,
+    reads: Reads,
 }
 
 /// The result of a run.
@@ -68,6 +74,7 @@ impl Program {
         let program = budget::isolated(0, move || {
             let (filter, outline) = source::compile(&text)?;
             Ok(Arc::new(Self {
+                reads: Reads::of(&text),
                 source: text,
                 filter,
                 outline,
@@ -81,6 +88,11 @@ impl Program {
     /// Whether the expression has `variable`, which is one of [`VARIABLES`].
     pub fn names(&self, variable: &str) -> bool {
         self.outline.variables.contains(variable)
+    }
+
+    /// The parts of the input and of `$plan` that a run may read.
+    pub fn reads(&self) -> &Reads {
+        &self.reads
     }
 
     /// Whether the expression begins with `. //`, and so expects null.

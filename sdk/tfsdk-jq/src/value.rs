@@ -213,8 +213,13 @@ fn sorted(object: &Collection<Members>) -> (Vec<&Rc<str>>, Vec<&Val>) {
     members.into_iter().unzip()
 }
 
+/// The operators `<`, `<=`, `>` and `>=`.
+#[allow(clippy::non_canonical_partial_ord_impl)]
 impl PartialOrd for Val {
     fn partial_cmp(&self, other: &Self) -> Option<Ordering> {
+        if matches!(self, Self::Null) || matches!(other, Self::Null) {
+            budget::note_ordered_null();
+        }
         Some(self.cmp(other))
     }
 }

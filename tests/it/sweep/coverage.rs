@@ -32,7 +32,7 @@ const NOT_DRAWN: &[(&str, &str)] = &[
         "only documentation",
     ),
     (
-        "resource.relations resource.protect",
+        "resource.protect",
         "rejects a plan, and changes no request of an accepted one",
     ),
     (

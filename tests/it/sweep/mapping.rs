@@ -204,6 +204,12 @@ pub fn mapping(draw: &Draw) -> Json {
     }
     let mut mapping = json!({"version": 4, "resources": {"widget": widget},
         "generate": {"resources": "listed", "data_sources": "none", "list": "none"}});
+    // Twins that no configuration uses, and a rule that all satisfy, must change nothing.
+    if draw.fields.iter().any(|field| field.is_secret()) && draw.features.len().is_multiple_of(2) {
+        mapping["rules"] = json!([{"match": "widget:**", "write_only": "twin"}]);
+        mapping["resources"]["widget"]["relations"] =
+            json!([{"jq": ".name != .note", "message": "the note repeats the name"}]);
+    }
     if draw.has(Feature::Scope) {
         mapping["provider"] = json!({"parameters": {"org": {"in": ["body"]}}});
     }

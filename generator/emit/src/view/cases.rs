@@ -3,10 +3,12 @@
 
 mod attribute;
 mod checks;
+mod constraints;
 mod elements;
 mod ids;
 mod reset;
 mod sweep;
+mod twins;
 
 pub use attribute::{attribute_case, attribute_cases};
 pub use checks::{checks, never_read, removal};
@@ -152,6 +154,7 @@ fn case(resource: &Resource) -> Case {
         ..Case::default()
     };
     configure(resource, &mut case);
+    constraints::satisfy(resource, &mut case);
     let mut unreadable: BTreeSet<String> = resource
         .owns_listed
         .iter()

@@ -310,6 +310,8 @@ pub fn provider(text: &str) -> Provider {
         import: vec!["string".to_owned(), "integer".to_owned()],
         on_destroy: OnDestroy::Delete,
         protected_by: String::new(),
+        twins: vec!["string".to_owned()],
+        constraints: plain::constraints(text),
         owns_listed: vec!["string".to_owned()],
         versions: BTreeMap::from([("string".to_owned(), "integer".to_owned())]),
         soft_delete: Some(SoftDelete {

@@ -27,6 +27,7 @@ pub(crate) use docs::index::IndexSections;
 pub use docs::prose::plain;
 #[doc(hidden)]
 pub use docs::review::{PageFinding, review_pages};
+pub use examples::constraints;
 pub use examples::example::required_provider;
 pub use examples::hcl;
 pub use examples::sample::configuration;

@@ -1,5 +1,6 @@
 //! The mapping's settings for one attribute, an entry of `attributes`. The submodules parse its keys.
 
+pub(super) mod constraint;
 pub(super) mod equality;
 mod replace;
 pub(super) mod rule;
@@ -109,6 +110,8 @@ pub struct AttributeMapping {
     /// The changes that replace the object, where not all do.
     pub replace_when: Vec<Change>,
     pub write_only: Option<bool>,
+    /// `write_only: twin`, which leaves the attribute as it is, and so is not in `written`.
+    pub has_twin: bool,
     /// Whether elements that are not configured are left alone.
     pub own_listed: bool,
     pub block: Option<Nesting>,
@@ -136,6 +139,8 @@ pub struct AttributeMapping {
     /// Empty to remove the document's deprecation.
     pub deprecated: Option<String>,
     pub validators: Vec<Validator>,
+    /// `jq` and `message` under `validate`.
+    pub constraint: Option<constraint::ConstraintMapping>,
     /// Whether the document's validators are dropped.
     pub unchecked: bool,
     /// Whether it is added although the API does not have it.

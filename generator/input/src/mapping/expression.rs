@@ -23,7 +23,7 @@ impl Reader<'_> {
     }
 
     /// Compiles the value of a key `jq`.
-    pub(super) fn expression(&mut self, tree: &Tree, at: &Position) {
+    pub(crate) fn expression(&mut self, tree: &Tree, at: &Position) {
         let Some(source) = tree.as_str() else {
             return self.reject(at, tree, WANTED);
         };

@@ -24,6 +24,7 @@ mod resource;
 mod schema;
 mod syntax;
 
+pub use attribute::constraint::ConstraintMapping;
 pub use attribute::rule::{Rule, combine};
 #[doc(hidden)]
 pub use attribute::types::{StatedMember, StatedType};
@@ -217,6 +218,8 @@ pub struct ResourceMapping {
     /// Whether this is an entry of the top-level `data_sources`.
     pub is_data_source: bool,
     pub relations: Vec<RelationMapping>,
+    /// The entries of `relations` that have `jq`.
+    pub constraints: Vec<ConstraintMapping>,
     pub page: PageMapping,
     pub deprecated: Option<String>,
     /// Further requests around a create, update or delete.

@@ -190,7 +190,10 @@ impl Reader<'_> {
                     }
                 }
                 Key::Attributes => resource.attributes = self.attributes(value, &place),
-                Key::Relations => resource.relations = self.relations(value, &place),
+                Key::Relations => {
+                    resource.relations = self.relations(value, &place);
+                    resource.constraints = self.constraints(value, &place);
+                }
                 Key::Deprecated => resource.deprecated = self.text(value, &place),
                 Key::From | Key::To => self.transform(value, &place),
                 // Read above, as the envelope.

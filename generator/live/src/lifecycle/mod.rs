@@ -6,7 +6,7 @@
 //!
 //! | Question | Module |
 //! | --- | --- |
-//! | Which arguments are checked, with which values, and which together? | `samples`, `groups`; `smallest` in a quick run |
+//! | Which arguments are checked, with which values, and which together? | `samples`, `groups`, `constraints`; `smallest` in a quick run |
 //! | Does a create, or an update, store the values? | `create`, `update` |
 //! | Is the plan empty after an import? | `import` |
 //! | Is a change outside Terraform noticed and reverted? | `drift` |
@@ -25,6 +25,7 @@
 //! | How is the server left as it was? | `singleton`, `cleanup` |
 
 mod cleanup;
+mod constraints;
 mod create;
 mod derived;
 mod destroy;

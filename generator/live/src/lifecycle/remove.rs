@@ -24,6 +24,7 @@ impl Lifecycle<'_> {
             () if attribute.presence == Presence::OptionalComputed && self.has_members(path) => {
                 Cell::not_applicable("unsetting it leaves its elements on the server")
             }
+            () if self.is_needed_by_rule(path) => Cell::not_applicable("a rule needs it"),
             () if self.stays_switched(path) => Cell::not_applicable("no operation can unset it"),
             () if attribute.sensitive
                 && !self.test_plan.is_reference(path)

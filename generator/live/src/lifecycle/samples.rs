@@ -127,7 +127,7 @@ impl Lifecycle<'_> {
             };
             all.extend(sample.or_else(configured));
         }
-        all
+        self.within_rules(all)
     }
 
     fn sample(&self, path: &str, value: Json, is_valid: bool) -> Sample {

@@ -87,7 +87,9 @@ impl Provider {
 
     /// The Cargo features of `tfsdk-rest` that the crate needs.
     pub fn features(&self) -> impl Iterator<Item = &'static str> {
-        let jq = (!self.expressions().is_empty()).then_some("jq");
+        let mut resources = self.resources.values();
+        let has_constraints = resources.any(|resource| !resource.constraints.is_empty());
+        let jq = (has_constraints || !self.expressions().is_empty()).then_some("jq");
         self.extensions.features().chain(jq)
     }
 }

@@ -6,7 +6,7 @@ use std::collections::BTreeSet;
 use tfsdk_conventions::Template;
 
 /// The fields whose lists have no order. The order of every other list counts.
-const SETS: [&str; 25] = [
+const SETS: [&str; 26] = [
     "after",
     "always",
     "at_least_one_of",
@@ -30,6 +30,7 @@ const SETS: [&str; 25] = [
     "scopes",
     "tells",
     "to",
+    "twins",
     "validators",
     "values",
 ];

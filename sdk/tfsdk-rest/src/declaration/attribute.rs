@@ -421,6 +421,18 @@ impl Attribute {
             && self.default.is_none()
     }
 
+    /// Its version attribute among its `siblings`, if it is write-only because users have chosen its twin. Users must
+    /// set such a version, while that of an attribute that is always write-only is computed.
+    pub(crate) fn twin_version(&self, siblings: &'static [Self]) -> Option<&'static Self> {
+        let name = self
+            .write_only
+            .then(|| tfsdk_conventions::twin::version_name(self.name))?;
+        let mut siblings = siblings.iter();
+        siblings.find(|one| {
+            one.name == name && one.presence == Presence::Optional && one.sent == Sent::Never
+        })
+    }
+
     pub(crate) fn is_argument(&self) -> bool {
         !matches!(self.presence, Presence::Computed | Presence::Constant)
     }

@@ -65,6 +65,10 @@ pub struct Binding {
     pub soft_delete: Option<&'static SoftDelete>,
     /// Pairs of write-only attribute and its version attribute. Names may be dotted paths.
     pub versions: &'static [(&'static str, &'static str)],
+    /// The secrets that have a write-only twin, such as `password_wo`. Names may be dotted paths.
+    pub twins: &'static [&'static str],
+    /// The rules between arguments.
+    pub constraints: &'static [super::Constraint],
     /// Collections in which Terraform manages only the configured elements.
     pub owns_listed: &'static [&'static str],
     /// Changes that force replacement, by attribute. Names may be dotted paths.
@@ -127,6 +131,8 @@ impl Binding {
             protected_by: "",
             soft_delete: None,
             versions: &[],
+            twins: &[],
+            constraints: &[],
             owns_listed: &[],
             replaced_when: &[],
             waits: &[],
@@ -247,6 +253,19 @@ impl Binding {
     /// is incremented automatically.
     pub const fn versions(mut self, versions: &'static [(&'static str, &'static str)]) -> Self {
         self.versions = versions;
+        self
+    }
+
+    /// Gives each of these secrets a write-only twin with a version: `password_wo` and `password_wo_version` for
+    /// `password`. A secret must have no default and no nested attributes, and must not be in a set.
+    pub const fn twins(mut self, secrets: &'static [&'static str]) -> Self {
+        self.twins = secrets;
+        self
+    }
+
+    /// Fails the validation of a configuration that breaks one of these rules.
+    pub const fn constraints(mut self, constraints: &'static [super::Constraint]) -> Self {
+        self.constraints = constraints;
         self
     }
 

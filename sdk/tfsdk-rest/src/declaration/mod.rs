@@ -12,7 +12,7 @@
 //! | How does it authenticate? | `authentication`; `grant` for tokens obtained at run time; `login` for the requests of a session |
 //! | How is each type declared? | `resource`, `data_source`, `ephemeral`, `action` |
 //! | How is an attribute declared? | `attribute`; `kind` for its type; `wire` for its location in requests and responses; `literal` for constants |
-//! | Which values are valid, and which changes force a replacement? | `validator`; `form` for formats; `change` |
+//! | Which values are valid, and which changes force a replacement? | `validator`, `constraint`; `form` for formats; `change` |
 //! | How does an attribute stay small in memory? | `flags`, `compared` |
 //! | How are the schema and the stored state shaped? | `layout`; `migration` between schema versions |
 //! | Which operations manage an object? | `binding`; `element` for an object inside another; `then` for additional requests; `switch` for their effects |
@@ -42,6 +42,7 @@ mod binding;
 mod change;
 mod compared;
 mod connection;
+mod constraint;
 mod content;
 mod custom;
 mod data_source;
@@ -84,6 +85,7 @@ pub use authentication::{Authentication, Placement, Signing, api_key, basic, bea
 pub use binding::{Binding, OnDestroy};
 pub use change::Change;
 pub use connection::{Connection, connection};
+pub use constraint::{Constraint, constraint};
 pub use content::{Part, Whole, bytes_of, file, joined, text_of, typed};
 pub use custom::{Custom, OwnDataSource, OwnFunction, OwnResource, custom};
 pub use data_source::{DataSource, Lookup};

@@ -151,7 +151,7 @@ impl Variables<'_> {
 }
 
 /// As Terraform's `jsonencode` writes it. An unknown value is null.
-fn json(value: &Value) -> Json {
+pub(super) fn json(value: &Value) -> Json {
     match value.undynamic() {
         Value::Bool(value) => Json::Bool(*value),
         Value::Number(number) => Json::Number(number.clone()),

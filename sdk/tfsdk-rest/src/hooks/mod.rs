@@ -10,7 +10,7 @@
 //! | --- | --- |
 //! | What does a hook see? | `known` for the configuration, plan and prior state; `planning` for a plan; `outgoing` for a request; `attempt` for one attempt of it |
 //! | Which hooks and expressions does a type have? | `transforms`; `attribute` for validators and plan modifiers |
-//! | Where do they run? | `apply` on plans and after a delete; `requests`; `responses`; `error_checks` for an error in a 2xx |
+//! | Where do they run? | `apply` on plans and after a delete; `requests`; `responses`; `error_checks`, `constraints` for an error in a 2xx |
 //! | How is a jq expression evaluated? | `expression`; `evidence` for the reads before a write |
 //! | How does a write keep what an expression hides? | `original` finds the unconverted object; `stored` selects values that go back unconverted; `restore` puts back omitted parts |
 //! | Which values are derived from secrets? | `secrets` |
@@ -29,6 +29,7 @@
 mod apply;
 pub(crate) mod attempt;
 mod attribute;
+mod constraints;
 mod error_checks;
 mod evidence;
 mod expression;
@@ -52,6 +53,7 @@ pub(crate) use apply::{deleted, planned};
 pub use attempt::Attempt;
 pub use attribute::AttributePlan;
 pub(crate) use attribute::{plan_attributes, validate_attributes};
+pub(crate) use constraints::check_constraints;
 pub(crate) use error_checks::{Checked, ErrorChecks};
 pub(crate) use evidence::Evidence;
 pub use known::{Key, Known, Nested, Object, key};

@@ -51,6 +51,8 @@ pub(crate) struct Record {
     pub resend: Option<String>,
     /// Set by the import of a singleton: every attribute may be null, and an import must store something.
     pub singleton: bool,
+    /// Digests of the values that write-only twins have last sent (see `resource::wrappers::twins`).
+    pub twins: BTreeMap<String, String>,
     /// The addresses of the values that a request may have changed, although neither the state nor a read shows that.
     pub unconfirmed: BTreeSet<String>,
     /// The write whose outcome is not known yet.
@@ -96,6 +98,7 @@ impl Record {
             singleton: json("singleton").is_some(),
             underway: json("underway").and_then(Underway::decode),
             unread_since: string("unread_since").and_then(|time| time.parse().ok()),
+            twins: json("twins").map(digests).unwrap_or_default(),
             write_only: json("write_only").map(digests).unwrap_or_default(),
         }
     }
@@ -167,6 +170,11 @@ impl Record {
         if self.underway != loaded.underway {
             let underway = self.underway.as_ref().map_or(Json::Null, Underway::encode);
             set("underway", Some(underway));
+        }
+        if self.twins != loaded.twins {
+            let all = self.twins.iter();
+            let digests = all.map(|(name, digest)| (name.as_str(), string(digest)));
+            set("twins", (!self.twins.is_empty()).then(|| digests.collect()));
         }
         if self.write_only != loaded.write_only {
             let all = self.write_only.iter();

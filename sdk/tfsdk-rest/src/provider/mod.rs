@@ -18,10 +18,9 @@ use crate::data_source::RestDataSourceType;
 use crate::declaration::{self, Custom, Extensions};
 use crate::ephemeral::RestEphemeralType;
 use crate::failure::Failure;
-use crate::resource::wrappers::default_values::WithDefaultsType;
-use crate::resource::wrappers::keyed_maps::{DataSourceWithMapsType, WithMapsType};
-use crate::resource::wrappers::layout::LaidOutType;
-use crate::resource::{RestResourceType, list_resource};
+use crate::resource::list_resource;
+use crate::resource::wrappers;
+use crate::resource::wrappers::keyed_maps::DataSourceWithMapsType;
 use async_trait::async_trait;
 use std::borrow::Cow;
 use std::collections::BTreeMap;
@@ -344,19 +343,7 @@ impl Provider for RestProvider {
     fn resource_types(&self) -> Vec<Box<dyn ResourceType<Client>>> {
         let resources = self.declaration.resources.iter();
         resources
-            .map(|resource| {
-                let plain = RestResourceType::new(resource);
-                let laid_out: Box<dyn ResourceType<Client>> =
-                    match self.extensions.layout(resource.type_name) {
-                        Some(layout) => Box::new(LaidOutType::new(plain, layout)),
-                        None => Box::new(plain),
-                    };
-                let defaulted = self.extensions.defaulted(resource.type_name);
-                let with_defaults = defaulted.fold(laid_out, |inner, name| {
-                    Box::new(WithDefaultsType::new(inner, resource.attributes, name))
-                });
-                Box::new(WithMapsType::new(with_defaults, resource)) as _
-            })
+            .map(|resource| wrappers::resource_type(resource, self.extensions))
             .chain(
                 self.hand_written(|custom| custom.resources)
                     .iter()

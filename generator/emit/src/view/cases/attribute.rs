@@ -4,7 +4,7 @@ use super::{case, elements};
 use crate::model::{AttributeMap, Kind, Literal, Presence, Resource, Sent, Validator};
 use tfsdk_cases::Case;
 
-/// The tests of attributes down to `depth` levels, by path. They inherit the user's overrides in the case `base`.
+/// The tests of attributes down to `depth` levels, and of all write-only twins, by path. They inherit the user's overrides in the case `base`.
 pub fn attribute_cases(resource: &Resource, base: &Case, depth: usize) -> Vec<(String, Case)> {
     let generated = case(resource);
     let paths = paths(&resource.attributes, depth).into_iter();
@@ -12,7 +12,12 @@ pub fn attribute_cases(resource: &Resource, base: &Case, depth: usize) -> Vec<(S
         let own = focused_case(resource.clone(), &path, &generated, base)?;
         Some((path, own))
     });
-    cases.collect()
+    let twins = resource.twins.iter().filter_map(|secret| {
+        let own = focused_case(resource.clone(), secret, &generated, base);
+        let case = super::twins::case(secret, own.as_ref().unwrap_or(base))?;
+        Some((tfsdk_conventions::twin::name(secret), case))
+    });
+    cases.chain(twins).collect()
 }
 
 /// The test of the argument at `path`, which also changes it if only a follow-up request can; `None` if it is no argument,

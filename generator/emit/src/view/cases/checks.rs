@@ -63,7 +63,8 @@ pub fn removal(resource: &Resource, wanted: impl Fn(&str) -> bool) -> Values {
     };
     let candidates = sample::removable(&resource.attributes)
         .filter(|_| resource.operations.update.is_some() && resource.operations.read.is_some())
-        .filter(|(name, _)| wanted(name) && !is_part_of_id(name));
+        .filter(|(name, _)| wanted(name) && !is_part_of_id(name))
+        .filter(|(name, _)| !super::constraints::is_read(resource, name));
     let mut removals = candidates.map(|(name, mut value)| {
         present(resource, name, &mut value);
         Values::from_iter([(name.clone(), value)])

@@ -47,6 +47,7 @@ fn all_entries(resource: &model::Resource, address: &str) -> Option<model::Attri
 pub fn resource(docs: &Documentation<'_>, type_name: &str, file: &str) -> PageView {
     let (provider, resource) = (docs.provider, &docs.provider.resources[type_name]);
     let mut all = timeouts::resource_attributes(resource);
+    let rules = super::constraints::describe(resource, &mut all);
     for name in provider.extensions.defaulted(type_name) {
         let with_defaults = all_entries(resource, name);
         all.extend(with_defaults.map(|one| (default_values::all_name(name), one)));
@@ -63,6 +64,7 @@ pub fn resource(docs: &Documentation<'_>, type_name: &str, file: &str) -> PageVi
         let sentence = format!("Changing any argument replaces the {}.", owner.noun);
         lead.push(Block::Paragraph(sentence));
     }
+    lead.extend(rules.into_iter().map(Block::Paragraph));
     let mut page = PageView {
         schema,
         imports: Vec::from_iter(import::import(&owner, resource)),

@@ -6,7 +6,7 @@ const TIMEOUTS: &str = "Time limits, set as an attribute (`timeouts = { ... }`),
 
 /// The resource's attributes, with those additions.
 pub fn resource_attributes(resource: &model::Resource) -> Attributes {
-    let mut all = resource.attributes.clone();
+    let mut all = resource.attributes_with_twins();
     for (name, template) in &resource.state.derived {
         let mut derived = optional(
             model::Kind::String,

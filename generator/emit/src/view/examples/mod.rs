@@ -3,8 +3,10 @@
 //! A value is built from the validators that it must pass, and left out if none is found: an example that
 //! `terraform validate` rejects is worse than none. Test cases use these `sample`s as they are; for pages, `usage` replaces
 //! them by references, literals that suit their names, a `stand_in` where none does, and variables for secrets and ids.
+//! `constraints` adjusts both to the rules between arguments.
 
 mod choice;
+pub mod constraints;
 pub mod example;
 pub mod hcl;
 pub mod literals;

@@ -168,8 +168,16 @@ impl Configuration<'_> {
         }
         let members =
             choice::of_resource(attributes, noun, key.map(String::as_str), request, &needed);
-        let members = self.arguments(&subject, members, key.map(String::as_str), request);
-        let body = example::resource_body(resource, &members);
+        let mut members = self.arguments(&subject, members, key.map(String::as_str), request);
+        let broken = super::constraints::satisfy_example(resource, &mut members);
+        let mut body = example::resource_body(resource, &members);
+        if let Some(rule) = broken {
+            let comment = format!(
+                "# Adjust these values: {}",
+                crate::report::one_line(&rule.message)
+            );
+            super::hcl::paragraph(&mut body, &comment);
+        }
         self.blocks.push(named("resource", type_name, &body));
         self.finished.insert(type_name.to_owned(), true);
     }

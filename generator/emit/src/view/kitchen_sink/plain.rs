@@ -82,3 +82,12 @@ pub fn resetting(default: Option<bool>) -> Attribute {
         ..attribute(Kind::Boolean, Presence::Optional)
     }
 }
+
+pub fn constraints(text: &str) -> Vec<crate::model::Constraint> {
+    vec![crate::model::Constraint {
+        of: "object".to_owned(),
+        jq: ".email != null".to_owned(),
+        message: text.to_owned(),
+        at: "email".to_owned(),
+    }]
+}

@@ -122,8 +122,25 @@ fn binding(resource: &model::Resource) -> Expression {
         let versions = versions.map(|(secret, version)| tuple([string(secret), string(version)]));
         chain = chain.method("versions", [slice(versions.collect())]);
     }
+    if !resource.twins.is_empty() {
+        chain = chain.method("twins", [texts(&resource.twins)]);
+    }
+    if !resource.constraints.is_empty() {
+        let all = resource.constraints.iter().map(constraint);
+        chain = chain.method("constraints", [slice(all.collect())]);
+    }
     chain = super::destroy::binding(with_existing_objects(chain, resource), resource);
     waiting::with_waiting(chain, &resource.waiting)
+}
+
+fn constraint(own: &model::Constraint) -> Expression {
+    let mut chain = call("constraint", [string(&own.jq), string(&own.message)]);
+    for (method, address) in [("of", &own.of), ("at", &own.at)] {
+        if !address.is_empty() {
+            chain = chain.method(method, [string(address)]);
+        }
+    }
+    chain
 }
 
 fn change(change: &model::Change) -> Expression {

@@ -139,7 +139,16 @@ impl Reader<'_> {
         let takes = |key: &str| keys::ATTRIBUTE.key(key).is_some();
         let written = tree.members().iter().filter(|(key, _)| takes(key));
         let settings = self.attribute(&Tree::Object(written.cloned().collect()), &position);
-        let Some(pattern) = tree.get("match").filter(|_| !settings.written.is_empty()) else {
+        if let Some(constraint) = &settings.constraint {
+            let wanted = "a setting without `jq`; write that under `attributes` or `relations` of each resource";
+            self.reject(
+                &constraint.position.child("jq"),
+                &Tree::String(constraint.jq.as_str().into()),
+                wanted,
+            );
+        }
+        let has_settings = !settings.written.is_empty() || settings.has_twin;
+        let Some(pattern) = tree.get("match").filter(|_| has_settings) else {
             let mut names = tree.members().iter();
             if names.all(|(name, _)| keys::RULE.key(name).is_some()) {
                 self.reject(

@@ -2,7 +2,7 @@
 
 use crate::diagnostic::{Code, Diagnostic};
 use crate::mapping::read::Reader;
-use crate::mapping::{Placed, keys};
+use crate::mapping::{ConstraintMapping, Placed, keys};
 use crate::model::Validator;
 use crate::source::{Position, Tree};
 use std::collections::BTreeSet;
@@ -67,6 +67,7 @@ impl Reader<'_> {
                 self.reject(at, tree, "a number");
                 return None;
             }
+            (Key::Jq | Key::Message | Key::At, _) => return None,
             (Key::MinLength, _) => Validator::LengthAtLeast(self.whole_number(tree, at)?),
             (Key::MaxLength, _) => Validator::LengthAtMost(self.whole_number(tree, at)?),
             (Key::MinItems, _) => Validator::SizeAtLeast(self.whole_number(tree, at)?),
@@ -82,6 +83,13 @@ impl Reader<'_> {
         })
     }
 
+    /// The entries of `relations` that have `jq`.
+    pub(crate) fn constraints(&mut self, tree: &Tree, at: &Position) -> Vec<ConstraintMapping> {
+        let entries = tree.elements().iter().enumerate();
+        let rules = entries.map(|(index, one)| self.constraint(one, &at.child(&index.to_string())));
+        rules.flatten().collect()
+    }
+
     /// `[{exactly_one: [name, prefix]}, {requires: {tls: [cert]}}]`
     pub(crate) fn relations(&mut self, tree: &Tree, at: &Position) -> Vec<RelationMapping> {
         use keys::RelationKey as Key;
@@ -93,6 +101,7 @@ impl Reader<'_> {
                     Key::AtLeastOne => Related::AtLeastOne,
                     Key::Conflicts => Related::Conflicts,
                     Key::Requires => Related::Requires,
+                    Key::Jq | Key::Message | Key::At => continue,
                 };
                 if kind != Related::Requires {
                     all.extend(self.relation(kind, None, value, &place));

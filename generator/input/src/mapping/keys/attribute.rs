@@ -29,7 +29,7 @@ blocks! {
         Const = "const" [Replaced, OfArguments]: Any => "The only value that the attribute can have. The provider includes this value in every request that sends the whole object.";
         Hide = "hide": Flag => "Leaves an attribute with a fixed value (`const`) out of the Terraform schema. The provider still sends the value.";
         Sensitive = "sensitive": Flag => "Terraform hides the value in its output. If users remove a sensitive argument from their configuration, the server keeps the value, unless you also set `clear`. Write `false` to confirm that an attribute is not a secret.";
-        WriteOnly = "write_only" [OfArguments, Reads]: Flag => "Makes the argument write-only, which keeps its value out of the plan and the state. Users need Terraform 1.11 or later.";
+        WriteOnly = "write_only" [OfArguments, Reads]: Either(&[Flag, Words(&["twin"])]) => "`true` makes the argument write-only, which keeps its value out of the plan and the state. `twin` keeps the argument, and adds a write-only alternative beside it: `password_wo` and `password_wo_version` for `password`. In a rule with a wildcard, `twin` applies to the sensitive arguments. Users of a write-only argument need Terraform 1.11 or later.";
         Replace = "replace" [Replaced, OfArguments]: Either(&[Flag, Object(&REPLACE)]) => "Whether changing the argument replaces the object. With `false`, the provider sends the new value in an update. There is one exception: the provider ignores the change if only the create operation accepts the argument, the API never returns it, and it is not a secret.";
         Stable = "stable": Flag => "Declares that updates never change this computed attribute, so plans keep its current value.";
         Volatile = "volatile": Flag => "Declares that any update may change this computed attribute, so each planned update shows it as known after apply.";
@@ -64,6 +64,9 @@ blocks! {
         MaxItems = "max_items": COUNT => "The maximum number of elements.";
         Pattern = "pattern": Text => "A regular expression (ECMA-262).";
         OneOf = "one_of": List(&Scalar) => "The allowed values.";
+        Jq = "jq" [Unchecked]: Text => "A jq condition that the value must satisfy, or else the plan fails with `message`. `.` is the value, or each element of a collection, and `$plan` has all arguments of the resource, as in `. <= $plan.most`.";
+        Message = "message" [Unchecked]: Text => "The error for a value that does not satisfy `jq`.";
+        At = "at" [Unchecked]: Text => "In an object, the member at which that error points. Default: the first that `jq` reads.";
     }
     ORDER as OrderKey ["key"]: "A list whose elements are matched by a key." {
         Key = "key": Text => "The attribute that identifies an element.";
@@ -75,10 +78,13 @@ blocks! {
         From = "from": SCALARS => "The argument's value before the change, or a list of such values.";
         To = "to": SCALARS => "The argument's value after the change, or a list of such values.";
     }
-    RELATION as RelationKey: "A constraint between optional attributes of one object, as in `relations: [{conflicts: [ice, steam]}]`. If you have renamed an attribute, use its new name." {
+    RELATION as RelationKey: "A constraint between optional attributes of one object, as in `relations: [{conflicts: [ice, steam]}]`, or a rule between any arguments, as in `relations: [{jq: '.least <= .most', message: least must not exceed most}]`. If you have renamed an attribute, use its new name." {
         ExactlyOne = "exactly_one": TEXTS => "Users must set exactly one of these attributes.";
         AtLeastOne = "at_least_one": TEXTS => "Users must set at least one of these attributes.";
         Conflicts = "conflicts": TEXTS => "Users may set at most one of these attributes.";
         Requires = "requires": Map(&TEXTS) => "Attributes that need other attributes. With `{certificate: [key]}`, users who set `certificate` must also set `key`.";
+        Jq = "jq" [Unchecked]: Text => "A jq condition that the configuration must satisfy, or else the plan fails with `message`. `.` has all arguments, with null for an omitted one. The rule waits while an argument that it reads is unknown, and does not apply if it would compare null by `<` or `>`.";
+        Message = "message" [Unchecked]: Text => "The error for a configuration that does not satisfy `jq`.";
+        At = "at" [Unchecked]: Text => "The argument at which that error points. Default: the first that `jq` reads.";
     }
 }

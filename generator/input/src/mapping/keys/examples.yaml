@@ -251,6 +251,14 @@ resources:
       - conflicts: [ice, steam]
       - requires: {certificate: [key]}
 ---
+# Rules that fail the plan: between two arguments, and in each element of a list.
+resources:
+  widget:
+    relations:
+      - {jq: ".least <= .most", message: least must not exceed most, at: least}
+    attributes:
+      ports: {validate: {jq: ".from <= .to", message: a range must not end before it begins, at: to}}
+---
 # Requests have `ownerId`, and responses `owner: {id: …}`.
 resources:
   widget:
@@ -323,6 +331,10 @@ resources:
     attributes:
       password: {write_only: true, version: password_version}
       token: {sensitive: true, read: never}
+---
+# Every secret gets a write-only alternative, such as `password_wo`.
+rules:
+  - {match: "*:**", write_only: twin}
 ---
 # Changes that replace the object.
 resources:

@@ -44,7 +44,7 @@ blocks! {
         Timeouts = "timeouts": Object(&TIMEOUTS) => "Timeouts of create, read, update and delete.";
         Consistency = "consistency": Object(&CONSISTENCY) => "For APIs whose reads lag behind writes.";
         Attributes = "attributes" [Group]: ATTRIBUTES => "Settings for individual attributes, under their names before any `rename`. Write nested attributes with dots, as in `limits.cpu`. The settings also apply to the resource's data sources.";
-        Relations = "relations" [Appended]: List(&Object(&RELATION)) => "Constraints between optional attributes.";
+        Relations = "relations" [Appended]: List(&Object(&RELATION)) => "Constraints and rules between arguments, which fail the plan.";
         Deprecated = "deprecated" [Unchecked]: Text => "Marks the resource as deprecated, with this message.";
         Hooks = "hooks" [Appended]: TEXTS => "Hook points at which your own Rust runs: `plan`, `before_create`, `after_read`, `validate.ATTRIBUTE` and others.";
         SchemaVersion = "schema_version" [Unchecked]: COUNT => "The version of the resource's state.";

@@ -11,11 +11,16 @@ use crate::source::{Position, Tree};
 
 impl Reader<'_> {
     pub(crate) fn attribute(&mut self, tree: &Tree, at: &Position) -> AttributeMapping {
-        let written = tree.members().iter().map(|(key, _)| &**key);
+        let has_twin = tree.get("write_only").and_then(Tree::as_str) == Some("twin");
+        let mut written = tree.members().to_vec();
+        written.retain(|(key, _)| !has_twin || &**key != "write_only");
+        let keys = written.iter().map(|(key, _)| &**key);
+        let reasons = vec![Reason::of(MappedEntry(keys.collect()))];
         let mut attribute = AttributeMapping {
             position: at.clone(),
-            written: tree.members().to_vec(),
-            reasons: vec![Reason::of(MappedEntry(written.collect()))],
+            written,
+            reasons,
+            has_twin: has_twin && self.is_of_resource("a twin", &at.child("write_only")),
             // These two have no other purpose.
             undoes_conventions: tree.members().is_empty()
                 || tree.get("ignore") == Some(&Tree::Boolean(false)),
@@ -64,7 +69,10 @@ impl Reader<'_> {
             match key {
                 Key::Ignore => attribute.ignore = self.flag(value, &place),
                 Key::Validate if *value == Tree::Boolean(false) => attribute.unchecked = true,
-                Key::Validate => attribute.validators = self.validate(value, &place),
+                Key::Validate => {
+                    attribute.validators = self.validate(value, &place);
+                    attribute.constraint = self.constraint(value, &place);
+                }
                 Key::Deprecated => match value {
                     Tree::Boolean(false) => attribute.deprecated = Some(String::new()),
                     Tree::String(text) => attribute.deprecated = Some(text.to_string()),
@@ -78,7 +86,11 @@ impl Reader<'_> {
                 Key::Computed => computed = self.flag(value, &place),
                 Key::Sensitive => attribute.sensitive = Some(self.flag(value, &place)),
                 Key::Replace => self.replace(value, &place, attribute),
-                Key::WriteOnly => attribute.write_only = Some(self.flag(value, &place)),
+                Key::WriteOnly => match value {
+                    Tree::Boolean(flag) => attribute.write_only = Some(*flag),
+                    _ if value.as_str() == Some("twin") => {}
+                    _ => self.reject(&place, value, "`true`, `false` or `twin`"),
+                },
                 Key::Stable => attribute.stable = Some(self.flag(value, &place)),
                 Key::Volatile => attribute.stable = Some(!self.flag(value, &place)),
                 Key::Read => match value.as_str() {

@@ -4,11 +4,12 @@
 //! | Question | Modules |
 //! | --- | --- |
 //! | What has changed in the provider block? | `block`, `credentials`, `beside` |
-//! | What has changed in a type's schema? | `resource`, `attribute`, `validation` |
+//! | What has changed in a type's schema? | `resource`, `attribute`, `validation`, `additions` |
 //! | What has changed in its requests? | `request`, `unsent`, `safeguards` |
 //! | How is every other difference found and spelled? | `structure`, `keys` |
 //! | What may it cost to follow the advice? | `consequences` |
 
+mod additions;
 mod attribute;
 mod beside;
 mod block;

@@ -80,6 +80,7 @@ pub(super) fn resource(old: &Resource, new: &Resource, is_relocated: bool, log: 
         operations find from_provider versions owns_listed soft_delete waiting on_conflict element hooks
     } except {
         at description deprecated attributes import on_destroy protected_by schema_version state doubts reasons
+        twins constraints
     });
     expressions([old, new].map(Resource::expressions), log);
     switches(old, new, log);

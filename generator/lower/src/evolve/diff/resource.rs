@@ -49,6 +49,7 @@ pub(super) fn compare(old: &Resource, new: &Resource, log: &mut ChangeLog) {
     log.had_update = old.operations.update.is_some();
     attribute::compare(&renamed, &new.attributes, "", Usage::Managed, log);
     log.members("timeouts.", timeouts(old), timeouts(new));
+    super::additions::compare(old, new, log);
     layout(old, new, log);
     imports(&formats, &new.import_formats(), log);
     identity(old, new, log);

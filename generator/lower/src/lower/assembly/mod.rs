@@ -10,12 +10,13 @@
 //! | Which types does a proposal become? | `proposals`, `split` |
 //! | Is a resource certain not to work? | `unworkable` |
 //! | Does a resource keep the lock's operations against inference? | `overruled` |
-//! | What is added to the finished types? | `expressions`, `import_lists`, `custom` |
+//! | What is added to the finished types? | `expressions`, `constraints`, `twins`, `import_lists`, `custom` |
 //! | Is a text in braces a misspelled placeholder? | `braces` |
 //! | Does a mapping key have no effect? | `ineffective_keys`, `used_keys`, `other_values` |
 //! | Which lines work only without the conventions? | `needed_undos` |
 
 mod braces;
+mod constraints;
 pub mod custom;
 mod expressions;
 pub mod import_lists;
@@ -26,6 +27,7 @@ mod overruled;
 mod pairing;
 mod proposals;
 mod split;
+mod twins;
 mod unworkable;
 mod used_keys;
 

@@ -1,6 +1,6 @@
 //! Turns each proposal (an inferred group of operations) into a resource and its data sources, or only the latter.
 
-use super::expressions;
+use super::{constraints, expressions, twins};
 use super::{pairing, split, unworkable};
 use crate::diagnostic::{Code, Diagnostic, Sink};
 use crate::infer::{self, Proposal, line};
@@ -17,6 +17,7 @@ use crate::lower::resource::{self, list_resource, missing_create, refresh, unoff
 use crate::lower::selection::{self, extent};
 use crate::mapping::{Extent, Lookups, ResourceMapping};
 use crate::model::{Candidate, Confidence, Fact, Provider, Resource, Skipped, Topic};
+use std::collections::BTreeSet;
 
 /// Restores the proposals' previous names, then renames, ignores and completes them as the mapping specifies.
 pub fn select(
@@ -83,6 +84,10 @@ pub fn add(
     };
     let stated = context.mapping.resources.get(&proposal.name);
     let earlier = stated.and_then(|entry| expressions::Earlier::of(provider, entry));
+    let has_additions =
+        twins::are_requested(context, stated) || stated.is_some_and(constraints::are_stated);
+    let other_resources: Option<BTreeSet<String>> =
+        has_additions.then(|| provider.resources.keys().cloned().collect());
     let split_names = split::lower(subject, locked, provider, sink).unwrap_or_else(|| {
         match lower_if_confident(subject, locked, provider, sink) {
             Ok(resource) => add_resource(subject, resource, provider, sink),
@@ -93,7 +98,33 @@ pub fn add(
     if let Some((entry, earlier)) = stated.zip(earlier) {
         expressions::add(context, entry, &earlier, provider, sink);
     }
+    if let Some(others) = other_resources {
+        add_twins_and_constraints(context, &proposal.name, &others, provider, sink);
+    }
     split_names
+}
+
+/// Completes the resources that the entry `name` has given, which are all but the `others`.
+fn add_twins_and_constraints(
+    context: Context<'_>,
+    name: &str,
+    others: &BTreeSet<String>,
+    provider: &mut Provider,
+    sink: &mut Sink,
+) {
+    let entry = context.mapping.resources.get(name);
+    let prefix = format!("{}_", provider.name);
+    let mut added = Vec::new();
+    for (type_name, resource) in &mut provider.resources {
+        if !others.contains(type_name) {
+            let own = type_name.strip_prefix(&prefix).unwrap_or(type_name);
+            twins::add(context, [own, name], entry, resource, sink);
+            added.push(resource);
+        }
+    }
+    if let Some(entry) = entry {
+        constraints::add(entry, &mut added, sink);
+    }
 }
 
 /// The entry with the names before `rename` in its placeholders, if it has errors with the new ones.

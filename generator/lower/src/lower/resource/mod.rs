@@ -156,6 +156,8 @@ fn draft(
         state: Default::default(),
         protected_by: String::new(),
         versions: BTreeMap::new(),
+        twins: Vec::new(),
+        constraints: Vec::new(),
         owns_listed: Vec::new(),
         soft_delete: None,
         waiting: Waiting::default(),

@@ -15,6 +15,7 @@ use crate::failure::Failure;
 use crate::resource::identity::evidence::{self, Evidence, Source, WHOLE_BODY};
 use crate::resource::lookup::candidates;
 use crate::resource::wrappers::keyed_maps::Maps;
+use crate::resource::wrappers::twins::add_unset_twins;
 use crate::resource::{identity, read};
 use crate::schema::timeouts;
 use crate::value::{fill, nothing};
@@ -86,6 +87,7 @@ impl RestListResource {
         for split in &self.splits {
             state = split.presented(state, no_previous_state);
         }
+        add_unset_twins(self.resource.declaration, &mut state);
         Maps::of(self.resource.declaration.attributes).only_presented(state)
     }
 }

@@ -8,7 +8,7 @@
 //! | `PlanResourceChange` | `plan` |
 //! | `ApplyResourceChange` | `create`, `update`; the delete is here |
 //! | `ReadResource` | `read` |
-//! | Import, upgrade and move | here |
+//! | Validation, import, upgrade and move | here |
 
 mod create;
 mod plan;
@@ -29,13 +29,17 @@ use tfsdk::resource::{
     CreateRequest, CreateResponse, DeleteRequest, DeleteResponse, ImportRequest, ImportResponse,
     ModifyPlanRequest, ModifyPlanResponse, MoveStateRequest, MoveStateResponse, ReadRequest,
     ReadResponse, ReconcileStateRequest, UpdateRequest, UpdateResponse, UpgradeIdentityRequest,
-    UpgradeIdentityResponse, UpgradeStateRequest, UpgradeStateResponse,
+    UpgradeIdentityResponse, UpgradeStateRequest, UpgradeStateResponse, ValidateRequest,
 };
 use tfsdk::timeouts::Operation;
-use tfsdk::{PrivateState, Value};
+use tfsdk::{Diagnostics, PrivateState, Value};
 
 #[async_trait]
 impl tfsdk::resource::Resource for RestResource {
+    async fn validate(&self, request: ValidateRequest<'_>) -> Diagnostics {
+        hooks::check_constraints(self.declaration, request.config)
+    }
+
     async fn modify_plan(&self, request: ModifyPlanRequest<'_>, response: &mut ModifyPlanResponse) {
         plan::run(self, &request, response).await;
     }

@@ -6,7 +6,7 @@
 //! | `ttl`, a plain optional argument | resets `ttl` when it is removed | `ttl` is marked as configured, and its removal is noticed |
 //! | `seed`, write-only | keeps `seed` in the state, where it is null | that null does not prove that the object has no seed |
 
-use crate::convergence::{create_only, ignored, mark_configured};
+use crate::convergence::{create_only, ignored, mark_configured, without_write_only};
 use crate::declaration::{Attribute, Kind, Presence, Resource};
 use crate::private_state::Record;
 use crate::resource::RestResource;
@@ -23,6 +23,10 @@ pub(crate) fn note_applied(resource: &RestResource, config: &Value) {
     // The record gets a digest of each sent write-only value, so none is *untracked* (sent without a digest) any more.
     write_only_versions::remember(declaration, config, &mut record.write_only);
     record.untracked.clear();
+    // A secret that has moved to its twin was stored until this write.
+    if let Some(memory) = without_write_only(declaration.attributes, &record.memory, config) {
+        record.memory = memory.into();
+    }
     record.resend = None;
     record.create_only = create_only::configured(declaration, config);
     record.configured = Some(ignored::outline(declaration.attributes, config));

@@ -35,9 +35,7 @@ pub(crate) type Outcome = Result<(), Obstacle>;
 pub(super) fn apply(step: Migration, state: &mut Json) -> Outcome {
     let path: Vec<&str> = path_of(step).split('.').collect();
     let change: fn(&mut Json) -> Outcome = match step {
-        Migration::Move(_, to) => {
-            return relocate(state, &path, &to.split('.').collect::<Vec<_>>());
-        }
+        Migration::Move(from, to) => return move_value(state, from, to),
         Migration::ToMap(_, key) => return visit(state, &path, &|list| to_map(list, key)),
         Migration::ToList(_, key) => return visit(state, &path, &|map| to_list(map, key)),
         Migration::Drop(_) => |value| {
@@ -55,6 +53,11 @@ pub(super) fn apply(step: Migration, state: &mut Json) -> Outcome {
         Migration::ToBoolean(_) => |value| convert(value, boolean),
     };
     visit(state, &path, &change)
+}
+
+pub(super) fn move_value(state: &mut Json, from: &str, to: &str) -> Outcome {
+    let [from, to] = [from, to].map(|path| Vec::from_iter(path.split('.')));
+    relocate(state, &from, &to)
 }
 
 /// The dotted path that `step` applies to; for a move, its source.

@@ -3,12 +3,13 @@
 //!
 //! With steps declared for the versions 1, 2 and 3, a state of version 1 gets those of 2 and 3, in that order.
 
-use super::migration::{Obstacle, apply, path_of};
-use crate::declaration::{Attribute, Resource};
+use super::migration::{Obstacle, Outcome, apply, move_value, path_of};
+use crate::declaration::{Attribute, Migration, Resource};
 use crate::value::plain_text::one_line;
 use tfsdk::Diagnostics;
 use tfsdk::resource::{MoveStateRequest, MoveStateResponse};
 use tfsdk::value::json::Json;
+use tfsdk_conventions::twin;
 
 /// Migrates `state` from schema version `from` to `to`, and returns it as JSON.
 pub(crate) fn between(
@@ -20,7 +21,7 @@ pub(crate) fn between(
     let upgrades = resource.upgrades.iter();
     for (version, steps) in upgrades.filter(|(version, _)| from < *version && *version <= to) {
         for step in *steps {
-            apply(*step, &mut state).map_err(|obstacle| {
+            apply_with_twins(resource, *step, &mut state).map_err(|obstacle| {
                 let because = match obstacle {
                     Obstacle::Because(reason) => reason.to_owned(),
                     Obstacle::DuplicateKey(key)
@@ -58,6 +59,19 @@ fn is_shown(attributes: &'static [Attribute], path: &str) -> bool {
         Some(found.kind.members())
     });
     members.is_some()
+}
+
+/// The arguments of a write-only twin follow their secret to its new name.
+fn apply_with_twins(resource: &Resource, step: Migration, state: &mut Json) -> Outcome {
+    apply(step, state)?;
+    if let Migration::Move(from, to) = step
+        && !resource.binding.twins.is_empty()
+    {
+        for name in [twin::name, twin::version_name] {
+            move_value(state, &name(from), &name(to))?;
+        }
+    }
+    Ok(())
 }
 
 /// Accepts the state of a former type name or of the provider that this one replaces (the *predecessor*), whose schema

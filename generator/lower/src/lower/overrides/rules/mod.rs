@@ -10,6 +10,7 @@ mod fit;
 mod index;
 mod mentions;
 mod structure;
+mod twins;
 mod unshaped;
 
 use super::retype::Around;
@@ -50,6 +51,8 @@ struct Tracked<'a> {
     reach: Cell<Reach>,
     /// The keys that have fitted some attribute.
     fitted: RefCell<BTreeSet<String>>,
+    /// For a rule with `write_only`, the resources and addresses that it has matched.
+    matched: RefCell<BTreeSet<(String, String)>>,
 }
 
 impl Tracked<'_> {
@@ -101,6 +104,7 @@ impl<'a> Rules<'a> {
             rule,
             reach: Cell::new(Reach::Nothing),
             fitted: RefCell::default(),
+            matched: RefCell::default(),
         };
         Self {
             api,
@@ -161,6 +165,10 @@ impl<'a> Rules<'a> {
             let (key, what, help) = match reach.get() {
                 Reach::Effect => {
                     tracked.report_keys(sink);
+                    continue;
+                }
+                Reach::Conditions if rule.settings.has_twin => {
+                    twins::report_unused(rule, provider, sink);
                     continue;
                 }
                 Reach::Nothing => {
@@ -399,6 +407,7 @@ impl Settings<'_> {
             )
         });
         let matching: Vec<_> = matching.collect();
+        self.record_write_only(&matching, address);
         let own = self.entry_at(address);
         let target = fit::Target {
             owner: self.owner,

@@ -76,6 +76,7 @@ impl Resource for LaidOut {
         let translator = &self.translator;
         let config = translator.declared(request.config);
         let mut diagnostics = hooks::validate_attributes(translator.layout, &config);
+        diagnostics.extend(hooks::check_constraints(self.inner.declaration, &config));
         translator.present_paths(&mut diagnostics);
         diagnostics
     }

@@ -304,6 +304,15 @@ impl Search<'_> {
         if attribute.write_only && !value.wanted.is_null() {
             return None;
         }
+        // The version of a twin in an element has no address.
+        let parent = chain.iter().rev().nth(1);
+        if let Some(version) = parent.and_then(|one| attribute.twin_version(one.kind.members())) {
+            let [wanted, prior] =
+                [object.wanted, object.prior].map(|one| member(one, version.name));
+            if !prior.is_null() {
+                return (wanted == prior).then_some(Cause::Unversioned(version.name));
+            }
+        }
         if is_shown || value.read.is_null() && value.prior.as_str().is_some_and(mask::is_stand_in) {
             return Some(Cause::Masked);
         }
@@ -467,7 +476,11 @@ fn has_arguments(chain: &[&Attribute], write: Replacement<'_>, read: &Json) -> b
 }
 
 /// For each of the `stored` elements of `list`, the position of the same one in `others`.
-fn counterparts(list: &Attribute, stored: &[Value], others: &[Value]) -> Vec<Option<usize>> {
+pub(crate) fn counterparts(
+    list: &Attribute,
+    stored: &[Value],
+    others: &[Value],
+) -> Vec<Option<usize>> {
     let is_same = |one: &Value, other: &Value| match list.sameness() {
         Equality::KeyedBy(key) | Equality::MatchedBy(key) => at(one, key) == at(other, key),
         _ => resembles(one, other) && !is_another(list.kind.members(), [other, one]),

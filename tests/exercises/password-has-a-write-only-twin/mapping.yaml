@@ -1,0 +1,3 @@
+version: 7
+rules:
+  - {match: "*:**", write_only: twin}
