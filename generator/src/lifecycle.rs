@@ -96,10 +96,9 @@ impl<'a> Tests<'a> {
             return vec![(name.to_owned(), Report::skipped(reason))];
         }
         let target = Target::Declaration(declared::provider(model));
-        let extensions = declared::extensions(model);
         let run = |cases: &Cases, checks: &Checks| {
             let cases = without_unsent_credentials(cases, model);
-            let test = self.test(&cases, checks, name).extended(&extensions);
+            let test = self.test(&cases, checks, name);
             test.on_mock(self.document, target)
         };
         let alone = |case| Cases {
@@ -113,7 +112,7 @@ impl<'a> Tests<'a> {
             statements::test(&mut report, resource, base, |case| {
                 let (cases, checks) = (alone(case), Checks::default());
                 let cases = without_unsent_credentials(&cases, model);
-                let test = self.test(&cases, &checks, name).extended(&extensions);
+                let test = self.test(&cases, &checks, name);
                 test.as_stated(self.document, target)
             });
             for (path, case) in view::attribute_cases(resource, base, self.attribute_depth) {

@@ -19,7 +19,7 @@ pub fn assert_same(compiled: &Provider) {
     }
 }
 
-pub fn model(name: &str) -> model::Provider {
+fn model(name: &str) -> model::Provider {
     let folder = tests::build::root().join("specs").join(name);
     let sources = Sources::default();
     let inputs = Inputs {
@@ -44,10 +44,14 @@ fn parts(provider: &Provider) -> Vec<String> {
         resources: &[],
         data_sources: &[],
         custom: None,
+        before_request: None,
         ..*provider
     };
     let resources = provider.resources.iter().map(|one| Resource {
         hooks: None,
+        layout: one
+            .layout
+            .map(|layout| &*Box::leak(Box::new(layout.validators(&[]).plan_modifiers(&[])))),
         ..**one
     });
     let sources = provider.data_sources.iter().map(|one| DataSource {

@@ -25,17 +25,3 @@ mod resources;
 fn the_declaration_in_memory_equals_the_compiled_one() {
     compare::assert_same(&provider::PROVIDER);
 }
-
-#[test]
-fn so_do_the_extensions_apart_from_layouts_and_hand_written_code() {
-    let in_memory = generator::declared::extensions(&compare::model("kiosk"));
-    let [in_memory, compiled] = [in_memory, provider::EXTENSIONS].map(|extensions| {
-        let plain = extensions.layouts(&[]).before_request(no_hook);
-        format!("{plain:#?}")
-    });
-    assert_eq!(in_memory, compiled);
-}
-
-fn no_hook(_: &mut tfsdk_rest::hooks::Attempt<'_>) -> tfsdk_rest::hooks::Outcome {
-    Ok(())
-}

@@ -13,12 +13,3 @@ mod resources;
 fn the_declaration_in_memory_equals_the_compiled_one() {
     compare::assert_same(&provider::PROVIDER);
 }
-
-#[test]
-fn so_do_the_extensions() {
-    let in_memory = generator::declared::extensions(&compare::model("prefect"));
-    assert_eq!(
-        format!("{in_memory:?}"),
-        format!("{:?}", provider::EXTENSIONS)
-    );
-}

@@ -11,12 +11,10 @@ pub fn lacks_hooks(resource: &Resource) -> bool {
     !remote::is_connected() && resource.hooks.len() > resource.hooked_attributes("validate").len()
 }
 
-/// The layouts with nothing but the hooks of attributes.
-pub fn hook_layouts(model: &Provider) -> &'static [&'static Layout] {
-    let resources = model.resources.iter();
-    let hooked =
-        resources.filter(|(_, resource)| remote::is_connected() && count_in_layout(resource) > 0);
-    slice(hooked.map(|(name, resource)| leak(add_to_layout(Layout::of(text(name)), resource))))
+/// A layout with nothing but the hooks of attributes.
+pub(crate) fn layout(type_name: &str, resource: &Resource) -> Option<Layout> {
+    let is_hooked = remote::is_connected() && count_in_layout(resource) > 0;
+    is_hooked.then(|| add_to_layout(Layout::of(text(type_name)), resource))
 }
 
 pub(crate) fn add_to_layout(layout: Layout, resource: &Resource) -> Layout {

@@ -6,8 +6,8 @@
 //!
 //! | Question | Modules |
 //! | --- | --- |
-//! | How is the provider block declared? | `settings`, `extensions` |
-//! | How is a type declared, with its attributes? | `types`, `attribute` |
+//! | How is the provider block declared? | `settings` |
+//! | How is a type declared, with its attributes? | `types`, `attribute`, `layout` |
 //! | How is a resource bound to its requests? | `binding`, `operation`, `paging`, `waiting` |
 //! | How is an older state upgraded? | `state` |
 //! | How does a hook reach the crate's code? | `hooks` |
@@ -21,8 +21,8 @@ macro_rules! same_variant {
 
 mod attribute;
 mod binding;
-mod extensions;
 mod hooks;
+mod layout;
 mod operation;
 mod paging;
 mod settings;
@@ -31,20 +31,48 @@ mod types;
 mod waiting;
 
 #[doc(hidden)]
-pub use extensions::codec;
-pub use extensions::{beside, extensions};
-#[doc(hidden)]
-pub use hooks::{hook_layouts, lacks_hooks};
+pub use hooks::lacks_hooks;
+pub use settings::beside;
 
 use gen_model::model;
 use std::collections::BTreeMap;
 use tfsdk_rest::declaration as declared;
+use tfsdk_rest::hooks::BeforeRequest;
+use tfsdk_rest::observe::Codec;
 
 /// Everything that the crate of `model` declares, except what [`hand_written`] lists.
 pub fn provider(model: &model::Provider) -> &'static declared::Provider {
+    leak(with_layouts(model, |name, resource| {
+        resource
+            .has_layout()
+            .then(|| layout::layout(name, resource))
+    }))
+}
+
+/// The same without blocks and derived attributes, so that its values have the shape of the model's attributes.
+pub fn flat_provider(model: &model::Provider) -> &'static declared::Provider {
+    leak(with_layouts(model, |_, _| None))
+}
+
+/// The flat provider with the hooks of attributes, and with `before_request`.
+#[doc(hidden)]
+pub fn hooked_provider(
+    model: &model::Provider,
+    before_request: Option<BeforeRequest>,
+) -> &'static declared::Provider {
+    leak(declared::Provider {
+        before_request,
+        ..with_layouts(model, hooks::layout)
+    })
+}
+
+fn with_layouts(
+    model: &model::Provider,
+    layout_of: fn(&str, &model::Resource) -> Option<declared::Layout>,
+) -> declared::Provider {
     let objects = &mut attribute::Objects::default();
     let (unused_updates, deactivations) = (model.unused_updates(), model.deactivations());
-    leak(declared::Provider {
+    declared::Provider {
         resources: each(&model.resources, objects, |name, resource, objects| {
             let plain = types::resource(name, resource, objects);
             let binding = leak(declared::Binding {
@@ -52,7 +80,13 @@ pub fn provider(model: &model::Provider) -> &'static declared::Provider {
                 deactivation: deactivations.get(name).map(|call| text(call)),
                 ..*plain.binding
             });
-            declared::Resource { binding, ..plain }
+            declared::Resource {
+                binding,
+                layout: layout_of(name, resource).map(leak),
+                default_values: slice(model.extensions.defaulted(name).map(text)),
+                safeguards: model.own_safeguards(name).map(slice),
+                ..plain
+            }
         }),
         data_sources: each(&model.data_sources, objects, |name, source, objects| {
             declared::DataSource {
@@ -63,7 +97,7 @@ pub fn provider(model: &model::Provider) -> &'static declared::Provider {
         actions: each(&model.actions, objects, types::action),
         ephemeral_resources: each(&model.ephemeral, objects, types::ephemeral),
         ..settings::provider(model)
-    })
+    }
 }
 
 /// The declaration of one resource.
@@ -73,6 +107,12 @@ pub fn resource(type_name: &str, resource: &model::Resource) -> &'static declare
         resource,
         &mut attribute::Objects::default(),
     ))
+}
+
+/// The codec of one resource, with its expressions.
+#[doc(hidden)]
+pub fn codec(type_name: &str, resource: &model::Resource) -> Codec {
+    Codec::new(self::resource(type_name, resource)).with_expressions()
 }
 
 /// The Rust code that the mapping refers to, which only the compiled crate can run.

@@ -36,11 +36,37 @@ pub(crate) fn provider(model: &model::Provider) -> declared::Provider {
         variables: slice(variables),
         parameters: slice(parameters),
         servers: slice(servers),
-        authentication: slice(model.authentication.iter().map(scheme)),
+        authentication: slice(
+            model
+                .authentication
+                .iter()
+                .map(|one| scheme(one, &model.extensions)),
+        ),
         signing: signing(&model.signing),
         connection: model.connection.as_ref().map(connection),
         headers: pairs(&model.headers),
+        safeguards: slice(model.safeguards(declared::Safeguard::OTHER_TYPES)),
+        has_controls: true,
+        arguments: slice(model.extensions.arguments.iter().map(argument)),
+        literal_braces: slice(model.extensions.literal_braces.iter().map(|one| text(one))),
         ..plain
+    }
+}
+
+/// The old provider to which this one forwards the types that it lacks, if the model names one.
+pub fn beside(model: &model::Provider) -> Option<tfsdk_rest::Beside> {
+    let old = model.extensions.beside.as_ref()?;
+    let arguments = old.arguments.iter();
+    let arguments = arguments.map(|(name, sources)| (text(name), texts(sources)));
+    Some(tfsdk_rest::Beside::new(text(&old.executable)).arguments(slice(arguments)))
+}
+
+fn argument((name, one): (&String, &model::HookArgument)) -> declared::HookArgument {
+    let argument = declared::hook_argument(text(name), text(&one.environment))
+        .describe(text(&one.description));
+    match one.sensitive {
+        true => argument,
+        false => argument.not_sensitive(),
     }
 }
 
@@ -67,7 +93,8 @@ fn connection(connection: &model::Connection) -> &'static declared::Connection {
     })
 }
 
-fn scheme(scheme: &Authentication) -> declared::Authentication {
+fn scheme(scheme: &Authentication, all: &model::Extensions) -> declared::Authentication {
+    let extension = all.schemes.get(scheme.name());
     match scheme {
         Authentication::ApiKey {
             attribute,
@@ -89,11 +116,36 @@ fn scheme(scheme: &Authentication) -> declared::Authentication {
             username_environment,
             password,
             password_environment,
-        } => declared::basic(
-            (text(username), text(password)),
-            (text(username_environment), text(password_environment)),
-        ),
-        Authentication::Granted(own) => declared::granted(leak(grant(own))),
+        } => declared::Authentication::Basic {
+            attributes: (text(username), text(password)),
+            environment: (text(username_environment), text(password_environment)),
+            digest: extension.is_some_and(|one| one.digest),
+        },
+        Authentication::Granted(own) => {
+            let plain = grant(own);
+            declared::granted(leak(extension.map_or(plain, |one| extended(plain, one))))
+        }
+    }
+}
+
+fn extended(plain: declared::Grant, extension: &model::SchemeExtension) -> declared::Grant {
+    let oidc = |oidc: &model::Oidc| {
+        let flow = match oidc.flow {
+            model::OidcFlow::JwtBearer => declared::OidcFlow::JwtBearer,
+            model::OidcFlow::TokenExchange => declared::OidcFlow::TokenExchange,
+            _ => declared::OidcFlow::ClientAssertion,
+        };
+        ([source(&oidc.token), source(&oidc.file)], flow)
+    };
+    let discovery = extension.discovery.as_ref();
+    declared::Grant {
+        discovery: discovery.map(|one| (source(&one.url), text(&one.default))),
+        key_id: extension.private_key_jwt.as_ref().map(source),
+        oidc: extension.oidc.as_ref().map(oidc),
+        login: extension.login.as_ref().map(login),
+        login_body: extension.login_body.as_deref().map(text),
+        is_basic_login: extension.basic_login,
+        ..plain
     }
 }
 
@@ -107,7 +159,7 @@ fn placement(location: KeyLocation, name: &str, prefix: &str) -> declared::Place
     }
 }
 
-pub(crate) fn login(login: &model::Login) -> declared::Login {
+fn login(login: &model::Login) -> declared::Login {
     let mut declared = declared::Login::new(slice(login.steps.iter().map(login_request)))
         .needs(texts(&login.needs))
         .sends(pairs(&login.sends))

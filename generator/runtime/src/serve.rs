@@ -36,8 +36,7 @@ fn serve() -> Option<ExitCode> {
         if !version.is_empty() {
             version.clone_into(&mut model.version);
         }
-        let provider = RestProvider::new(gen_declared::provider(&model));
-        Ok(provider.extended(&gen_declared::extensions(&model)))
+        Ok(RestProvider::new(gen_declared::provider(&model)))
     };
     Some(match beside {
         Some(beside) => tfsdk_beside::serve(build, &address, &beside, old),

@@ -329,8 +329,7 @@ fn suggestion(name: Option<&str>) -> String {
 
 async fn connect(model: &Provider, adoption: &mut Adoption) -> Result<Core, Problem> {
     // States are read in the model's shape; only the output has blocks.
-    let extensions = declared::extensions(model).layouts(&[]);
-    let provider = RestProvider::new(declared::provider(model)).extended(&extensions);
+    let provider = RestProvider::new(declared::flat_provider(model));
     let service = tfsdk::serve::service(provider);
     let mut core = Core::attach(service)
         .await

@@ -147,8 +147,7 @@ impl Loader {
             return false;
         };
         *current = Some(Served {
-            provider: RestProvider::new(declared::provider(&model))
-                .extended(&declared::extensions(&model)),
+            provider: RestProvider::new(declared::provider(&model)),
             old: declared::beside(&model).zip(old.map(|old| old.executable)),
         });
         self.announce(&model);

@@ -65,8 +65,7 @@ impl Examples<'_> {
         let is_in_name = |letter: char| letter.is_alphanumeric() || "_-".contains(letter);
         let words = Vec::from_iter(example.text.split(|letter| !is_in_name(letter)));
         let model = self.subsets.with(&words);
-        let provider =
-            RestProvider::new(declared::provider(&model)).extended(&declared::extensions(&model));
+        let provider = RestProvider::new(declared::provider(&model));
         let mut core = Core::direct(tfsdk::serve::service(provider)).await?;
         let options = Options {
             base_path: "/_mock/api",

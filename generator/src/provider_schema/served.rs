@@ -9,7 +9,7 @@ use tfsdk::schema::{
 use tfsdk_rest::RestProvider;
 
 fn provider(model: &model::Provider) -> RestProvider {
-    RestProvider::new(declared::provider(model)).extended(&declared::extensions(model))
+    RestProvider::new(declared::provider(model))
 }
 
 /// The arguments of the generated provider block.

@@ -10,7 +10,7 @@ use std::os::unix::process::CommandExt as _;
 use std::path::{Path, PathBuf};
 use std::process::{Child, Command, Stdio};
 use std::time::Duration;
-use tfsdk_rest::declaration::{Extensions, Provider};
+use tfsdk_rest::declaration::Provider;
 use tfsdk_rest::hooks::remote;
 use tfsdk_rest::{RestProvider, tfsdk};
 use tfsdk_testing::cargo;
@@ -21,19 +21,19 @@ const SERVE: &str = "GEN_SERVE_HOOKS";
 const HOOK_LIMIT: Duration = Duration::from_secs(30);
 
 /// Runs hooks for the `gen` that has started this process. In any other run, it checks the provider's schemas.
-pub fn check_or_serve(provider: &'static Provider, extensions: &Extensions) {
+pub fn check_or_serve(provider: &'static Provider) {
     if std::env::var_os(SERVE).is_some() {
-        return serve(provider, extensions).expect("`gen` is connected");
+        return serve(provider).expect("`gen` is connected");
     }
-    let provider = RestProvider::new(provider).extended(extensions);
+    let provider = RestProvider::new(provider);
     let faults = tfsdk::schema::check::check_all(&provider);
     assert!(faults.is_empty(), "{faults:?}");
 }
 
-fn serve(provider: &Provider, extensions: &Extensions) -> io::Result<()> {
+fn serve(provider: &Provider) -> io::Result<()> {
     let socket = UnixStream::from(io::stdin().as_fd().try_clone_to_owned()?);
     for line in BufReader::new(&socket).lines() {
-        let reply = remote::answer(provider, extensions, &line?) + "\n";
+        let reply = remote::answer(provider, &line?) + "\n";
         (&socket).write_all(reply.as_bytes())?;
     }
     Ok(())

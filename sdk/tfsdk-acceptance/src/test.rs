@@ -14,7 +14,7 @@ use std::error::Error;
 use std::path::Path;
 use std::time::Duration;
 use tfsdk_cases::ResourceChecks;
-use tfsdk_rest::declaration::{self, Extensions};
+use tfsdk_rest::declaration;
 use tfsdk_rest::{RestProvider, tfsdk};
 use tfsdk_testing::Core;
 
@@ -56,7 +56,6 @@ pub struct Test<'a> {
     pub(crate) checks: &'a Checks,
     pub(crate) type_name: &'a str,
     pub(crate) limit: Duration,
-    extensions: Extensions,
     overrides: Option<&'a Json>,
 }
 
@@ -68,17 +67,7 @@ impl<'a> Test<'a> {
             checks,
             type_name,
             limit,
-            extensions: Extensions::new(),
             overrides: None,
-        }
-    }
-
-    /// Serves a [`Target::Declaration`] with `extensions`. A binary has its own.
-    #[must_use]
-    pub fn extended(self, extensions: &Extensions) -> Self {
-        Self {
-            extensions: *extensions,
-            ..self
         }
     }
 
@@ -251,7 +240,7 @@ impl<'a> Test<'a> {
         };
         let mut core = match target {
             Target::Declaration(provider) => {
-                let provider = RestProvider::new(provider).extended(&self.extensions);
+                let provider = RestProvider::new(provider);
                 Core::direct(tfsdk::serve::service(provider)).await?
             }
             Target::Binary(binary) => {

@@ -90,9 +90,9 @@ pub use convergence::findings;
 pub use data_source::{RestDataSource, RestDataSourceType};
 pub use ephemeral::{RestEphemeral, RestEphemeralType};
 pub use provider::RestProvider;
+pub use provider::serve::serve;
 #[cfg(feature = "beside")]
 pub use provider::serve::serve_beside;
-pub use provider::serve::{serve, serve_extended};
 pub use resource::{RestResource, RestResourceType, dry_run};
 pub use tfsdk;
 #[cfg(feature = "beside")]

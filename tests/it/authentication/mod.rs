@@ -41,9 +41,7 @@ fn document(scheme: Json) -> Json {
 
 async fn core(document: &Json, mapping: &str, hook: Option<BeforeRequest>) -> Core {
     let model = model(document, mapping).0;
-    let extensions = declared::extensions(&model);
-    let extensions = hook.map_or(extensions, |hook| extensions.before_request(hook));
-    let provider = RestProvider::new(declared::provider(&model)).extended(&extensions);
+    let provider = RestProvider::new(declared::hooked_provider(&model, hook));
     Core::direct(tfsdk::serve::service(provider)).await.unwrap()
 }
 

@@ -54,11 +54,9 @@ async fn created(respond: fn(&mut Store, &str, &Json) -> Response) -> (Api, Arc<
         },
     );
     let properties = json!({"note": text(), "filters": {"type": "array", "items": text()}});
-    let (provider, extensions) = declare(Path::new(""), &document("patch", properties), "");
+    let provider = declare(Path::new(""), &document("patch", properties), "");
     let seen = Arc::new(Seen::default());
-    let provider = RestProvider::new(provider)
-        .extended(&extensions)
-        .observed_by(seen.clone());
+    let provider = RestProvider::new(provider).observed_by(seen.clone());
     let mut core = Core::direct(tfsdk::serve::service(provider)).await.unwrap();
     core.configure(json!({"endpoint": server.url}))
         .await

@@ -70,7 +70,7 @@ fn state(api: &Api, pointer: &str) -> Json {
 
 /// Replaces the provider by that of `model`, and keeps the state.
 async fn upgrade(api: &mut Api, model: &Provider) {
-    let declared = (declared::provider(model), declared::extensions(model));
+    let declared = declared::provider(model);
     let mut core = start(&declared, &api.server.url).await;
     core.set_state(WIDGET, api.core.state(WIDGET).cloned());
     api.core = core;

@@ -73,7 +73,7 @@ use std::collections::BTreeMap;
 use std::path::Path;
 use std::sync::Arc;
 use tfsdk_rest::RestProvider;
-use tfsdk_rest::declaration::{Extensions, Provider};
+use tfsdk_rest::declaration::Provider;
 use tfsdk_testing::{Core, Instance};
 
 const WIDGET: &str = "acme_widget.w";
@@ -95,7 +95,7 @@ pub(crate) async fn attach_in(folder: &Path, document: &Json, mapping: &str, url
     start(&declare(folder, document, mapping), url).await
 }
 
-type Declared = (&'static Provider, Extensions);
+type Declared = &'static Provider;
 
 pub(crate) fn declare(folder: &Path, document: &Json, mapping: &str) -> Declared {
     let (sources, mut sink) = (Sources::default(), generator::diagnostic::Sink::default());
@@ -107,11 +107,11 @@ pub(crate) fn declare(folder: &Path, document: &Json, mapping: &str) -> Declared
     };
     let model = generator::understand(sources, &inputs, &mut sink).1;
     let model = model.unwrap_or_else(|_| panic!("{:?}", sink.diagnostics()));
-    (declared::provider(&model), declared::extensions(&model))
+    declared::provider(&model)
 }
 
-async fn start((provider, extensions): &Declared, url: &str) -> Core {
-    let service = tfsdk::serve::service(RestProvider::new(provider).extended(extensions));
+async fn start(provider: &Declared, url: &str) -> Core {
+    let service = tfsdk::serve::service(RestProvider::new(provider));
     let mut core = Core::direct(service).await.unwrap();
     core.configure(json!({"endpoint": url})).await.unwrap();
     core

@@ -309,7 +309,7 @@ fn a_list_whose_schema_lacks_an_argument_is_skipped_with_a_warning() {
                 named.map_or(complaints.is_empty(), |name| complaints.contains(name)),
                 "{complaints}"
             );
-            let provider = super::declare(std::path::Path::new(""), &document, mapping).0;
+            let provider = super::declare(std::path::Path::new(""), &document, mapping);
             assert_eq!(
                 provider.resources[0].binding.refreshes_from_list,
                 named.is_none()

@@ -141,9 +141,8 @@ fn behaviour(model: &Provider) -> String {
         .chain(model.actions.values().map(|one| &one.arguments));
     let examples = Vec::from_iter(arguments.flat_map(|one| examples(one)));
     format!(
-        "{:?}{:?}{:?}{hooks:?}{examples:?}",
+        "{:?}{:?}{hooks:?}{examples:?}",
         generator::declared::provider(model),
-        generator::declared::extensions(model),
         model.pages
     )
 }

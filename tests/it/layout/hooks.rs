@@ -5,7 +5,7 @@ use crate::api_quirks::widgets::model;
 use generator::declared;
 use serde_json::json;
 use tfsdk_rest::RestProvider;
-use tfsdk_rest::declaration::{Extensions, Layout, Nesting};
+use tfsdk_rest::declaration::{Layout, Nesting, Provider, Resource};
 use tfsdk_rest::hooks::{AttributePlan, Object, Outcome, Value};
 use tfsdk_testing::{Action, Core};
 
@@ -30,15 +30,18 @@ static LAYOUT: Layout = Layout::of("acme_widget")
     .blocks(&[("spec", Nesting::List), ("spec.port", Nesting::List)])
     .validators(&[("spec.port.number", unprivileged)])
     .plan_modifiers(&[("spec.port.protocol", protocol)]);
-static EXTENSIONS: Extensions = Extensions::new().layouts(&[&LAYOUT]);
+
+fn hooked_provider() -> &'static Provider {
+    let plain = declared::provider(&model(&document(), MAPPING).0);
+    let widget: &Resource = Box::leak(Box::new(plain.resources[0].layout(&LAYOUT)));
+    Box::leak(Box::new(plain.resources(Vec::leak(vec![widget]))))
+}
 
 #[tokio::test]
 async fn they_run_for_each_element_of_a_nested_list() {
     let api = api();
-    let provider = RestProvider::new(declared::provider(&model(&document(), MAPPING).0));
-    let mut core = Core::direct(tfsdk::serve::service(provider.extended(&EXTENSIONS)))
-        .await
-        .unwrap();
+    let provider = RestProvider::new(hooked_provider());
+    let mut core = Core::direct(tfsdk::serve::service(provider)).await.unwrap();
     core.configure(json!({"endpoint": api.url})).await.unwrap();
     let config = |number: i64, protocol: &str| {
         let ports =

@@ -74,8 +74,7 @@ fn api() -> FakeApi {
 
 async fn core(api: &FakeApi, mapping: &str) -> Core {
     let model = model(&document(), mapping).0;
-    let provider =
-        RestProvider::new(declared::provider(&model)).extended(&declared::extensions(&model));
+    let provider = RestProvider::new(declared::provider(&model));
     let mut core = Core::direct(tfsdk::serve::service(provider)).await.unwrap();
     core.configure(json!({"endpoint": api.url})).await.unwrap();
     core

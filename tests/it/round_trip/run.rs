@@ -48,7 +48,7 @@ impl Run {
         let resource = model.resources.get("acme_widget");
         let resource = resource.ok_or("there is no resource")?;
         let provider = RestProvider::new(declared::provider(&model));
-        let service = tfsdk::serve::service(provider.extended(&declared::extensions(&model)));
+        let service = tfsdk::serve::service(provider);
         let mut core = Core::direct(service).await.map_err(text)?;
         let api = server::start(update);
         let block = json!({"endpoint": api.url});

@@ -36,9 +36,8 @@ impl Generated {
             detail: String::from_iter(errors.map(|one| format!("{}; ", one.message))),
         })?;
         let declaration = declared::provider(&model);
-        let extensions = declared::extensions(&model);
         Ok(Self {
-            provider: Arc::new(move || RestProvider::new(declaration).extended(&extensions)),
+            provider: Arc::new(move || RestProvider::new(declaration)),
             model: Arc::new(model),
         })
     }

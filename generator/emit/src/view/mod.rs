@@ -54,8 +54,6 @@ pub struct ProviderView {
     pub manifest: ManifestView,
     /// The right side of `PROVIDER`.
     pub declaration: String,
-    /// The right side of `EXTENSIONS`; of length 0 when there are none.
-    pub extensions: Vec<String>,
     /// The call in `main`.
     pub serve: String,
     pub endpoint: String,

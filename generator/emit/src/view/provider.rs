@@ -6,7 +6,7 @@ use super::rust::attribute::AttributePrinter;
 use super::rust::expression::{atom, reference, slice};
 use super::rust::layout::right_side;
 use super::rust::literal;
-use super::rust::{action, custom, data_source, ephemeral, extensions, hooks, resource, settings};
+use super::rust::{action, custom, data_source, ephemeral, hooks, resource, settings};
 use super::{
     ActionView, CustomStubView, DataSourceView, EphemeralView, ExampleView, HookView, KeysView,
     ListView, ObjectsView, PageView, ProviderView, ResourceView,
@@ -82,11 +82,6 @@ impl<'a> Crate<'a> {
         };
         let resources = model.resources.keys();
         let sources = model.data_sources.keys();
-        let laid_out = model.resources.iter().filter(|(_, one)| one.has_layout());
-        let extensions = extensions::extensions(
-            model,
-            laid_out.map(|(name, _)| &self.resources.modules[self.short(name)]),
-        );
         let hooked = Vec::from_iter(self.hooks().map(|hook| hook.module));
         let mut hook_modules = hooked.clone();
         if model.extensions.before_request {
@@ -95,13 +90,10 @@ impl<'a> Crate<'a> {
         }
         ProviderView {
             serve: match model.extensions.beside {
-                Some(_) => {
-                    "serve_beside(&provider::PROVIDER, &provider::EXTENSIONS, &beside::BESIDE)"
-                }
-                None => "serve_extended(&provider::PROVIDER, &provider::EXTENSIONS)",
+                Some(_) => "serve_beside(&provider::PROVIDER, &beside::BESIDE)",
+                None => "serve(&provider::PROVIDER)",
             }
             .to_owned(),
-            extensions: vec![extensions],
             package: name::package(&model.name),
             name: model.name.clone(),
             title: self.docs.vendor().to_owned(),
@@ -163,7 +155,7 @@ impl<'a> Crate<'a> {
             updates: self.unused_updates.get(name),
             deactivation: self.deactivations.get(name),
         };
-        resource::resource(name, module, page, (resource, unused), &self.printer)
+        resource::resource(name, module, page, (self.model, unused), &self.printer)
     }
 
     /// The pages of list resources.

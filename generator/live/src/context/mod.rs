@@ -339,10 +339,8 @@ impl<'a> Context<'a> {
     /// Builds the provider, whose requests pass the ownership check of `server`, and its configuration block.
     pub fn provider(&self, model: &Provider) -> (RestProvider, Json) {
         self.server.prepare(model);
-        let extensions = hooks::extensions(model);
         // The test writes values in the model's shape, which the requests have too.
-        let declaration = declared::provider(&model.with_lists());
-        let provider = RestProvider::new(declaration).extended(&extensions);
+        let provider = RestProvider::new(hooks::declaration(&model.with_lists()));
         let first = self.first_provider.get_or_init(|| provider.clone());
         (
             provider

@@ -249,7 +249,7 @@ fn validate(model: &Provider, blocks: &[Block]) -> Vec<(String, Use)> {
         return Vec::new();
     }
     let model = lenient_provider(model, blocks).with_lists();
-    let provider = RestProvider::new(gen_declared::provider(&model));
+    let provider = RestProvider::new(gen_declared::flat_provider(&model));
     let blocks = Vec::from_iter(blocks.iter().filter(|block| match block.keyword {
         "data" => model.data_sources.contains_key(&block.type_name),
         _ => model.resources.contains_key(&block.type_name),

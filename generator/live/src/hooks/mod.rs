@@ -13,16 +13,16 @@ pub use raw::observer;
 use crate::plan::Planner;
 use gen_declared as declared;
 use gen_model::model::Provider;
-use tfsdk_rest::declaration::Extensions;
-use tfsdk_rest::hooks::remote;
+use tfsdk_rest::declaration;
+use tfsdk_rest::hooks::{BeforeRequest, remote};
 
-/// The extensions with the hooks that can run, and without blocks, which the test does not write.
-pub fn extensions(model: &Provider) -> Extensions {
-    let extensions = declared::extensions(model).layouts(declared::hook_layouts(model));
-    match model.extensions.before_request && remote::is_connected() {
-        true => extensions.before_request(guard::before_request),
-        false => extensions,
-    }
+/// The declaration with the hooks that can run, and without blocks, which the test does not write.
+pub fn declaration(model: &Provider) -> &'static declaration::Provider {
+    let is_hooked = model.extensions.before_request && remote::is_connected();
+    declared::hooked_provider(
+        model,
+        is_hooked.then_some::<BeforeRequest>(guard::before_request),
+    )
 }
 
 /// Whether the type, or one that its create needs, has hooks that cannot run.

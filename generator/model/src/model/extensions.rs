@@ -1,4 +1,4 @@
-//! Additions to the provider block, which the SDK declares in its `Extensions`.
+//! The further settings of the provider block.
 
 use super::Source;
 use serde::{Deserialize, Serialize};
@@ -207,13 +207,6 @@ impl Extensions {
     pub fn login_bodies(&self) -> impl Iterator<Item = (&str, &str)> {
         let schemes = self.schemes.iter();
         schemes.filter_map(|(name, scheme)| Some((name.as_str(), scheme.login_body.as_deref()?)))
-    }
-
-    /// The first attributes of the logins that use basic authentication.
-    #[doc(hidden)]
-    pub fn basic_logins(&self) -> impl Iterator<Item = &str> {
-        let schemes = self.schemes.iter();
-        schemes.filter_map(|(name, scheme)| scheme.basic_login.then_some(name.as_str()))
     }
 
     /// Its attributes of the provider block, each with its environment variable.

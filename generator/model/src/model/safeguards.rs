@@ -32,15 +32,11 @@ impl Provider {
         }
     }
 
-    /// As the runtime takes them: by whole type names.
-    pub fn declared_safeguards(&self) -> impl Iterator<Item = (String, BTreeSet<Safeguard>)> {
-        self.extensions.safeguards.keys().map(|name| {
-            let type_name = match name.as_str() {
-                Safeguard::OTHER_TYPES => name.clone(),
-                _ => format!("{}_{name}", self.name),
-            };
-            (type_name, self.safeguards(name))
-        })
+    /// Those of the resource with this whole type name, if they are not those of the other types.
+    pub fn own_safeguards(&self, type_name: &str) -> Option<BTreeSet<Safeguard>> {
+        let name = type_name.strip_prefix(&self.name)?.strip_prefix('_')?;
+        let is_recorded = self.extensions.safeguards.contains_key(name);
+        is_recorded.then(|| self.safeguards(name))
     }
 
     pub fn avoids_duplicates(&self) -> bool {

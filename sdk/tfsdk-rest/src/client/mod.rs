@@ -102,7 +102,6 @@ pub struct Client {
     pub(crate) default_values: BTreeMap<&'static str, tfsdk::Value>,
     /// Arguments such as `ignore_labels`, by the same addresses.
     pub(crate) ignored_entries: BTreeMap<&'static str, tfsdk::Value>,
-    pub(crate) extensions: crate::declaration::Extensions,
     /// A cache that lasts until the next create, update or delete.
     pub(crate) until_change: read_cache::ReadCache,
     observer: Option<Arc<dyn crate::client::observe::Observer>>,
@@ -129,7 +128,6 @@ impl Client {
             until_write: read_cache::ReadCache::default(),
             default_values: BTreeMap::new(),
             ignored_entries: BTreeMap::new(),
-            extensions: Default::default(),
             until_change: read_cache::ReadCache::default(),
             observer: None,
         }

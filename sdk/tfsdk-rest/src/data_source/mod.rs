@@ -39,8 +39,8 @@ impl RestDataSourceType {
         }
     }
 
-    pub(crate) fn extended(mut self, extensions: &declaration::Extensions) -> Self {
-        self.reports_missing = extensions.has_controls && missing::applies_to(self.declaration);
+    pub(crate) fn with_controls_of(mut self, provider: &declaration::Provider) -> Self {
+        self.reports_missing = provider.has_controls && missing::applies_to(self.declaration);
         self
     }
 

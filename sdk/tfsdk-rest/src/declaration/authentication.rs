@@ -1,6 +1,6 @@
 //! The security schemes with which requests authenticate. Each adds attributes to the provider block.
 
-use super::Grant;
+use super::{Grant, OidcFlow, Source};
 
 /// Security requirements in order of preference. Each lists the schemes that it needs together,
 /// named by their first attribute.
@@ -46,6 +46,8 @@ pub enum Authentication {
         attributes: (&'static str, &'static str),
         /// The environment variables used if the attributes are not set.
         environment: (&'static str, &'static str),
+        /// Whether they answer HTTP digest challenges instead.
+        digest: bool,
     },
     /// A token that the provider obtains at run time.
     Granted(&'static Grant),
@@ -58,6 +60,14 @@ impl Authentication {
             Self::ApiKey { attribute, .. } | Self::Bearer { attribute, .. } => attribute,
             Self::Basic { attributes, .. } => attributes.0,
             Self::Granted(grant) => grant.first.0,
+        }
+    }
+
+    /// The arguments for an identity token and for its file, if the scheme takes one.
+    pub(crate) fn oidc(&self) -> Option<([Source; 2], OidcFlow)> {
+        match self {
+            Self::Granted(grant) => grant.oidc,
+            _ => None,
         }
     }
 }
@@ -91,5 +101,19 @@ pub const fn basic(
     Authentication::Basic {
         attributes,
         environment,
+        digest: false,
+    }
+}
+
+/// HTTP digest authentication (RFC 7616). Needs the Cargo feature `digest`.
+#[cfg(feature = "digest")]
+pub const fn digest(
+    attributes: (&'static str, &'static str),
+    environment: (&'static str, &'static str),
+) -> Authentication {
+    Authentication::Basic {
+        attributes,
+        environment,
+        digest: true,
     }
 }

@@ -1,6 +1,6 @@
 //! Tokens that the provider obtains and renews at run time: by OAuth 2, a login, a command or a file.
 
-use super::{Authentication, Placement};
+use super::{Authentication, Login, Placement};
 
 /// A provider argument and the environment variable used if it is not set.
 pub type Source = (&'static str, &'static str);
@@ -20,6 +20,18 @@ pub enum Flow {
     Command,
     /// A file holds it.
     File,
+}
+
+/// How a token request has the identity token of a workload.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum OidcFlow {
+    /// In place of the client's secret (RFC 7523, section 2.2).
+    ClientAssertion,
+    /// As the grant (RFC 7523, section 2.1).
+    JwtBearer,
+    /// As the subject of a token exchange (RFC 8693).
+    TokenExchange,
 }
 
 /// A token that the provider obtains at run time.
@@ -52,6 +64,18 @@ pub struct Grant {
     pub token: &'static str,
     /// Where the token is sent.
     pub placement: Placement,
+    /// The argument for the URL of OpenID Connect discovery, and its default.
+    pub discovery: Option<(Source, &'static str)>,
+    /// The argument for the key ID, if the client's secret is a private key.
+    pub key_id: Option<Source>,
+    /// The arguments for an identity token and for its file, and how the token is sent.
+    pub oidc: Option<([Source; 2], OidcFlow)>,
+    /// The requests and outputs of a login.
+    pub login: Option<Login>,
+    /// The JSON template of the body of a login that has no requests of its own.
+    pub login_body: Option<&'static str>,
+    /// Whether such a login sends the username and the password by HTTP basic authentication.
+    pub is_basic_login: bool,
 }
 
 const fn new(flow: Flow, first: Source, second: Option<Source>) -> Grant {
@@ -69,6 +93,12 @@ const fn new(flow: Flow, first: Source, second: Option<Source>) -> Grant {
         form: false,
         token: "/access_token",
         placement: Placement::Prefixed("Authorization", "Bearer "),
+        discovery: None,
+        key_id: None,
+        oidc: None,
+        login: None,
+        login_body: None,
+        is_basic_login: false,
     }
 }
 
@@ -162,6 +192,45 @@ impl Grant {
     /// Sets where the token is sent. The default is `Authorization: Bearer …`.
     pub const fn placed(mut self, placement: Placement) -> Self {
         self.placement = placement;
+        self
+    }
+
+    /// Finds the token URL by OpenID Connect discovery, unless it is configured. `url` is the argument for the
+    /// discovery URL.
+    pub const fn discovery(mut self, url: Source, default: &'static str) -> Self {
+        self.discovery = Some((url, default));
+        self
+    }
+
+    /// Makes the client's secret a private key, which signs a client assertion (RFC 7523).
+    pub const fn private_key_jwt(mut self, key_id: Source) -> Self {
+        self.key_id = Some(key_id);
+        self
+    }
+
+    /// Lets the client authenticate with an identity token, from the argument `token` or from the one for its `file`.
+    pub const fn oidc(mut self, token: Source, file: Source, flow: OidcFlow) -> Self {
+        self.oidc = Some(([token, file], flow));
+        self
+    }
+
+    /// Gives a login its own requests and outputs.
+    pub const fn steps(mut self, login: Login) -> Self {
+        self.login = Some(login);
+        self
+    }
+
+    /// Gives a login a JSON template as its body. In its strings, `{NAME}` stands for `username`, `password`, a server
+    /// variable or one of the provider's [`arguments`](super::Provider::arguments).
+    pub const fn login_body(mut self, template: &'static str) -> Self {
+        self.login_body = Some(template);
+        self
+    }
+
+    /// Makes a login send the username and the password by HTTP basic authentication. The body has them too, unless
+    /// their [`names`](Self::names) are empty.
+    pub const fn basic_login(mut self) -> Self {
+        self.is_basic_login = true;
         self
     }
 }

@@ -38,7 +38,6 @@ pub enum Predecessor {
 ///     .blocks(&[("metadata", Nesting::List)])
 ///     .derived(&[("id", "{stand}/{metadata.name}")])
 ///     .takes_over(Predecessor::SdkV2);
-/// static EXTENSIONS: Extensions = Extensions::new().layouts(&[&LAYOUT]);
 /// ```
 #[derive(Clone, Copy, Debug)]
 pub struct Layout {

@@ -4,7 +4,7 @@ use super::{Gone, Method, gone};
 
 /// The requests whose responses have the credentials for all other requests. They replace the request and the token of the
 /// [`Grant`](super::Grant). In a template, `{NAME}` stands for `username`, `password`, a server variable, one of the
-/// provider's [`arguments`](super::Extensions::arguments), or an output of an earlier step.
+/// provider's [`arguments`](super::Provider::arguments), or an output of an earlier step.
 ///
 /// ```
 /// use tfsdk_rest::declaration::{Login, LoginOutput, LoginRequest, Method};
@@ -16,7 +16,7 @@ use super::{Gone, Method, gone};
 /// .returns_cookies(&["sid"])
 /// .sends(&[("header:X-CSRF", "{csrf}")]);
 /// ```
-#[derive(Clone, Copy, Debug)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Login {
     pub(crate) steps: &'static [LoginRequest],
     pub(crate) needs: &'static [&'static str],
@@ -80,7 +80,7 @@ impl Login {
 }
 
 /// One request of a [`Login`].
-#[derive(Clone, Copy, Debug)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct LoginRequest {
     pub(crate) method: Method,
     pub(crate) path: &'static str,
@@ -138,7 +138,7 @@ impl LoginRequest {
 }
 
 /// A secret value in the response to a [`LoginRequest`].
-#[derive(Clone, Copy, Debug)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct LoginOutput {
     pub(crate) name: &'static str,
     pub(crate) from: &'static str,

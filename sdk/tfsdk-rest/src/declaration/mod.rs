@@ -7,7 +7,7 @@
 //!
 //! | Question | Modules |
 //! | --- | --- |
-//! | What does the provider offer? | `provider`; `custom` for hand-written types; `extensions` for additions to its declaration |
+//! | What does the provider offer? | `provider`; `custom` for hand-written types |
 //! | How does it reach the API? | `server`, `connection`; `parameter` for defaults of path parameters |
 //! | How does it authenticate? | `authentication`; `grant` for tokens obtained at run time; `login` for the requests of a session |
 //! | How is each type declared? | `resource`, `data_source`, `ephemeral`, `action` |
@@ -26,13 +26,13 @@
 //
 // | Question | Modules |
 // | --- | --- |
-// | What does a provider offer? | `provider`, `resource`, `data_source`, `search`, `action`, `ephemeral`, `custom`; `extensions` for later additions |
+// | What does a provider offer? | `provider`, `resource`, `data_source`, `search`, `action`, `ephemeral`, `custom` |
 // | How does it reach the API? | `server`, `connection`, `authentication`, `grant`, `login`, `parameter` |
 // | What is an attribute? | `attribute`, `kind`, `flags`, `literal`, `validator`, `form`, `compared`, `change`; `wire` for its property |
 // | How does Terraform see a resource and its old states? | `layout`, `migration` |
 // | What is a request? | `operation`, `argument`, `content`, `paging`; `gone` for the responses that mean a missing object |
 // | Which requests make up a lifecycle? | `binding`, `identity`, `update`, `precondition`, `then`, `switch`, `wait`, `element` |
-// | Where does hand-written code run? | `hooks` |
+// | Where does hand-written code run? | `hooks`, `hook_argument` |
 
 mod action;
 mod argument;
@@ -48,11 +48,11 @@ mod custom;
 mod data_source;
 mod element;
 mod ephemeral;
-mod extensions;
 mod flags;
 mod form;
 mod gone;
 mod grant;
+mod hook_argument;
 mod hooks;
 mod identity;
 mod kind;
@@ -81,6 +81,8 @@ pub use attribute::{
     Attribute, Equality, Plan, Presence, Sent, boolean, dynamic, integer, json, list, map, number,
     object, scalar, set, string,
 };
+#[cfg(feature = "digest")]
+pub use authentication::digest;
 pub use authentication::{Authentication, Placement, Signing, api_key, basic, bearer};
 pub use binding::{Binding, OnDestroy};
 pub use change::Change;
@@ -91,13 +93,13 @@ pub use custom::{Custom, OwnDataSource, OwnFunction, OwnResource, custom};
 pub use data_source::{DataSource, Lookup};
 pub use element::{Element, element};
 pub use ephemeral::{Ephemeral, Expires, expires_at, expires_in};
-pub use extensions::{Extensions, HookArgument, OidcFlow, hook_argument};
 pub use form::Form;
 pub use gone::{Gone, SoftDelete, deleted_at, deleted_once_set, gone, gone_with};
 pub use grant::{
-    Flow, Grant, Source, client_credentials, granted, login, refresh_token, token_command,
-    token_file, user_password,
+    Flow, Grant, OidcFlow, Source, client_credentials, granted, login, refresh_token,
+    token_command, token_file, user_password,
 };
+pub use hook_argument::{HookArgument, hook_argument};
 pub use hooks::{Expressions, Hooks, hooks};
 pub use identity::{OnConflict, Told, told_by_answer, told_by_header};
 pub use kind::{

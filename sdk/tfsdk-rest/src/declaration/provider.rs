@@ -1,9 +1,10 @@
 //! The provider: where the API is, how to authenticate, and what is offered.
 
 use super::{
-    Action, Authentication, Connection, Custom, DataSource, Ephemeral, Parameter, Resource, Server,
-    Signing, Variable,
+    Action, Authentication, Connection, Custom, DataSource, Ephemeral, HookArgument, Parameter,
+    Resource, Safeguard, Server, Signing, Variable,
 };
+use crate::hooks::BeforeRequest;
 
 /// The API's base URL, which becomes the provider argument `endpoint`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -69,6 +70,16 @@ pub struct Provider {
     pub ephemeral_resources: &'static [&'static Ephemeral],
     /// Hand-written resources, data sources and functions.
     pub custom: Option<&'static Custom>,
+    /// The safeguards of each type that declares none of its own.
+    pub safeguards: &'static [Safeguard],
+    /// Whether users get the built-in arguments, such as `max_retries`.
+    pub has_controls: bool,
+    /// The hook that runs before each attempt of each request.
+    pub before_request: Option<BeforeRequest>,
+    /// Further arguments, for that hook or a login.
+    pub arguments: &'static [HookArgument],
+    /// The scopes and field values of token requests whose braces are no placeholders.
+    pub literal_braces: &'static [&'static str],
 }
 
 impl Provider {
@@ -92,6 +103,11 @@ impl Provider {
             actions: &[],
             ephemeral_resources: &[],
             custom: None,
+            safeguards: Safeguard::UNDECLARED,
+            has_controls: false,
+            before_request: None,
+            arguments: &[],
+            literal_braces: &[],
         }
     }
 
@@ -176,6 +192,39 @@ impl Provider {
     /// Hand-written resources, data sources and functions.
     pub const fn custom(mut self, custom: &'static Custom) -> Self {
         self.custom = Some(custom);
+        self
+    }
+
+    /// Sets the safeguards of each type that declares none of its own. Without this, they have only
+    /// [`Safeguard::EmptyLists`].
+    pub const fn safeguards(mut self, safeguards: &'static [Safeguard]) -> Self {
+        self.safeguards = safeguards;
+        self
+    }
+
+    /// Adds `max_retries`, `requests_per_second`, `request_timeout` and `retry_on_errors` to the provider block, and
+    /// `ignore_not_found` and `exists` to each data source for one object. A declared attribute of the same name wins.
+    pub const fn controls(mut self) -> Self {
+        self.has_controls = true;
+        self
+    }
+
+    /// Sets the hook that runs before each attempt of each request.
+    pub const fn before_request(mut self, hook: BeforeRequest) -> Self {
+        self.before_request = Some(hook);
+        self
+    }
+
+    /// Adds provider arguments, which that hook reads with [`Attempt::argument`](crate::hooks::Attempt::argument).
+    pub const fn arguments(mut self, arguments: &'static [HookArgument]) -> Self {
+        self.arguments = arguments;
+        self
+    }
+
+    /// Sends these scopes and field values of token requests as they are, although their braces name a server variable or
+    /// one of the [`arguments`](Self::arguments).
+    pub const fn literal_braces(mut self, texts: &'static [&'static str]) -> Self {
+        self.literal_braces = texts;
         self
     }
 }

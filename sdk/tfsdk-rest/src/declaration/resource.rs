@@ -1,6 +1,6 @@
 //! The declaration of a managed resource type.
 
-use super::{Attribute, Binding, Hooks, Migration};
+use super::{Attribute, Binding, Hooks, Layout, Migration, Safeguard};
 
 /// A managed resource type.
 ///
@@ -39,6 +39,12 @@ pub struct Resource {
     pub deprecated: &'static str,
     /// The hooks.
     pub hooks: Option<&'static Hooks>,
+    /// How Terraform sees it, where that differs from its attributes.
+    pub layout: Option<&'static Layout>,
+    /// The dotted addresses of the attributes that take the provider's default entries.
+    pub default_values: &'static [&'static str],
+    /// Its safeguards, if they are not the provider's.
+    pub safeguards: Option<&'static [Safeguard]>,
 }
 
 impl Resource {
@@ -58,6 +64,9 @@ impl Resource {
             doc: "",
             deprecated: "",
             hooks: None,
+            layout: None,
+            default_values: &[],
+            safeguards: None,
         }
     }
 
@@ -76,6 +85,26 @@ impl Resource {
     /// The hooks.
     pub const fn hooks(mut self, hooks: &'static Hooks) -> Self {
         self.hooks = Some(hooks);
+        self
+    }
+
+    /// Sets its blocks, derived attributes and attribute hooks.
+    pub const fn layout(mut self, layout: &'static Layout) -> Self {
+        self.layout = Some(layout);
+        self
+    }
+
+    /// Adds `default_NAME` to the provider block and `NAME_all` to the resource, for each dotted address that ends in
+    /// `NAME`. The attribute is updated in place. It is a map, a list or a set of strings, or a list or a set of objects
+    /// with a key and a `value`.
+    pub const fn default_values(mut self, addresses: &'static [&'static str]) -> Self {
+        self.default_values = addresses;
+        self
+    }
+
+    /// Gives it these safeguards in place of the provider's.
+    pub const fn safeguards(mut self, safeguards: &'static [Safeguard]) -> Self {
+        self.safeguards = Some(safeguards);
         self
     }
 

@@ -5,9 +5,9 @@ use crate::declaration::Safeguard;
 
 impl Exchange<'_> {
     pub(crate) fn safeguards(&self) -> &'static [Safeguard] {
-        let type_name = self.resource.map(|resource| resource.type_name);
-        let extensions = &self.client.extensions;
-        extensions.safeguards_of(type_name.unwrap_or(Safeguard::OTHER_TYPES))
+        let own = self.resource.and_then(|resource| resource.safeguards);
+        let common = self.client.provider.map(|provider| provider.safeguards);
+        own.or(common).unwrap_or(Safeguard::UNDECLARED)
     }
 
     /// Whether the safeguard `KnownOutcomes` is on, on which most rules about tasks depend.

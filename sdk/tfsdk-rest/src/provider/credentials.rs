@@ -4,32 +4,33 @@ use super::{Hidden, optional_text};
 use crate::client::authentication::{
     Parameter, Secrecy, Shape, hook_parameters, oidc_parameters, parameters,
 };
-use crate::declaration::{Authentication, Extensions, Provider, Source};
+use crate::declaration::{Authentication, Provider, Source};
 use tfsdk::Type;
 use tfsdk::schema::{Attribute, AttributeKind};
 
 type Named = (&'static str, Attribute);
 
 /// Schemes may share an argument, so a name can appear more than once.
-pub(super) fn attributes(declaration: &Provider, extensions: &Extensions) -> Vec<Named> {
+pub(super) fn attributes(declaration: &Provider) -> Vec<Named> {
     let mut all = Vec::new();
     for scheme in declaration.authentication {
-        all.extend(parameters(scheme, extensions).into_iter().map(credential));
-        if let Some((sources, _)) = extensions.oidc_of(scheme.name()) {
+        all.extend(parameters(scheme, declaration).into_iter().map(credential));
+        if let Some((sources, _)) = scheme.oidc() {
             all.extend(oidc_parameters(sources).map(credential));
         }
-        if let Authentication::Granted(grant) = scheme
-            && let Some(source) = grant.address
-        {
+        let Authentication::Granted(grant) = scheme else {
+            continue;
+        };
+        if let Some(source) = grant.address {
             let what = "The URL of the token endpoint.";
             all.push(url(source, what, grant.default_address));
         }
+        if let Some((source, default)) = grant.discovery {
+            let what = "The URL of the OpenID Connect issuer or its discovery document.";
+            all.push(url(source, what, default));
+        }
     }
-    for (_, source, default) in extensions.discovery {
-        let what = "The URL of the OpenID Connect issuer or its discovery document.";
-        all.push(url(*source, what, default));
-    }
-    all.extend(hook_parameters(extensions).map(credential));
+    all.extend(hook_parameters(declaration).map(credential));
     all
 }
 

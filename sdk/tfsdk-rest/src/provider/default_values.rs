@@ -1,7 +1,7 @@
 //! The arguments that add entries to the collections of all resources or ignore some, such as `default_labels` and
 //! `ignore_labels`.
 
-use crate::declaration::{Extensions, Provider};
+use crate::declaration::{Kind, Provider};
 use crate::resource::wrappers::default_values::Entries;
 use crate::value::declared;
 use std::borrow::Cow;
@@ -13,31 +13,39 @@ use tfsdk_conventions::default_values::{
     ignore_name,
 };
 
-pub(super) fn attributes(
-    provider: &Provider,
-    extensions: &Extensions,
-) -> Vec<(Cow<'static, str>, Attribute)> {
-    let attribute = |(name, types): &(&str, &[&str])| {
-        let mut resources = provider
-            .resources
-            .iter()
-            .filter(|one| types.contains(&one.type_name));
-        let own = resources.find_map(|one| declared(one.attributes, name))?;
-        let kind = match Entries::of(own.kind).has_keys() {
+/// The type of each attribute that takes default entries, by its address.
+fn defaulted(provider: &Provider) -> BTreeMap<&'static str, Kind> {
+    let mut all = BTreeMap::new();
+    for resource in provider.resources {
+        for address in resource.default_values {
+            if let Some(own) = declared(resource.attributes, address) {
+                all.entry(*address).or_insert(own.kind);
+            }
+        }
+    }
+    all
+}
+
+pub(super) fn attributes(provider: &Provider) -> Vec<(Cow<'static, str>, Attribute)> {
+    let attribute = |name: &str, kind: Kind| -> (Cow<'static, str>, Attribute) {
+        let kind = match Entries::of(kind).has_keys() {
             true => Type::map(Type::String),
             false => Type::set(Type::String),
         };
         let attribute = Attribute::new(AttributeKind::Type(kind), Presence::Optional);
-        Some((
+        (
             default_name(name).into(),
             attribute.description(default_description(name)),
-        ))
+        )
     };
-    let all = extensions.default_values.iter();
-    let ignoring = all
-        .clone()
-        .map(|(name, _)| (ignore_name(name).into(), ignoring(name)));
-    all.filter_map(attribute).chain(ignoring).collect()
+    let all = defaulted(provider).into_iter();
+    all.flat_map(|(name, kind)| {
+        [
+            attribute(name, kind),
+            (ignore_name(name).into(), ignoring(name)),
+        ]
+    })
+    .collect()
 }
 
 fn ignoring(name: &str) -> Attribute {
@@ -57,22 +65,19 @@ fn ignoring(name: &str) -> Attribute {
 }
 
 /// The configured `ignore_labels`, by the address of the resources' attribute.
-pub(super) fn ignored(extensions: &Extensions, config: &Value) -> BTreeMap<&'static str, Value> {
-    let all = extensions.default_values.iter();
-    all.filter_map(|(name, _)| Some((*name, config.attribute(&ignore_name(name))?.clone())))
+pub(super) fn ignored(provider: &Provider, config: &Value) -> BTreeMap<&'static str, Value> {
+    let all = defaulted(provider).into_keys();
+    all.filter_map(|name| Some((name, config.attribute(&ignore_name(name))?.clone())))
         .collect()
 }
 
 /// The configured defaults, by the address of the resources' attribute. Null entries are dropped.
-pub(super) fn configured(extensions: &Extensions, config: &Value) -> BTreeMap<&'static str, Value> {
+pub(super) fn configured(provider: &Provider, config: &Value) -> BTreeMap<&'static str, Value> {
     let value = |name: &str| match config.attribute(&default_name(name)).cloned() {
         _ if config.is_unknown() => Value::unknown(),
         Some(Value::Map(all)) => Value::map(all.into_iter().filter(|(_, one)| !one.is_null())),
         other => other.unwrap_or_default(),
     };
-    extensions
-        .default_values
-        .iter()
-        .map(|(name, _)| (*name, value(name)))
-        .collect()
+    let addresses = defaulted(provider).into_keys();
+    addresses.map(|name| (name, value(name))).collect()
 }

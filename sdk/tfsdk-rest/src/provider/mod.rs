@@ -15,7 +15,7 @@ use crate::client::parameters::Parameters;
 use crate::client::servers::Servers;
 use crate::client::{Client, Limit, Limits, Settings};
 use crate::data_source::RestDataSourceType;
-use crate::declaration::{self, Custom, Extensions};
+use crate::declaration::{self, Custom};
 use crate::ephemeral::RestEphemeralType;
 use crate::failure::Failure;
 use crate::resource::list_resource;
@@ -44,7 +44,6 @@ const INVALID_CONFIG: &str = "Invalid provider configuration";
 #[derive(Clone, Debug)]
 pub struct RestProvider {
     declaration: &'static declaration::Provider,
-    extensions: Extensions,
     limits: Limits,
     limit: Arc<Limit>,
     observer: Option<Arc<dyn Observer>>,
@@ -57,19 +56,11 @@ impl RestProvider {
         let connection = declaration.connection.copied().unwrap_or_default();
         Self {
             declaration,
-            extensions: Extensions::new(),
             limits: Limits::default(),
             limit: Arc::new(Limit::new(&connection)),
             observer: None,
             configured: Arc::default(),
         }
-    }
-
-    /// Adds `extensions` to the declaration.
-    #[must_use]
-    pub fn extended(mut self, extensions: &Extensions) -> Self {
-        self.extensions = *extensions;
-        self
     }
 
     /// The same provider, whose requests `observer` sees and may refuse.
@@ -118,7 +109,7 @@ impl RestProvider {
         Settings {
             endpoint: servers.endpoint(),
             servers: servers.others(),
-            authenticator: Authenticator::new(declaration, &self.extensions, config, environment),
+            authenticator: Authenticator::new(declaration, config, environment),
             parameters: Parameters::new(declaration.parameters, config, environment),
             headers: introduction::headers(declaration, terraform),
             connections: connections(&connection, config, environment),
@@ -135,7 +126,7 @@ impl RestProvider {
         let mut attributes: BTreeMap<_, _> = addresses
             .map(|(name, text)| (Cow::Borrowed(name), optional_text(text, Hidden::No)))
             .collect();
-        for (name, attribute) in credentials::attributes(self.declaration, &self.extensions) {
+        for (name, attribute) in credentials::attributes(self.declaration) {
             attributes.entry(Cow::Borrowed(name)).or_insert(attribute);
         }
         let connection = self.declaration.connection.copied().unwrap_or_default();
@@ -150,7 +141,7 @@ impl RestProvider {
         let declared = self.declared_attributes();
         let mut resources = self.declaration.resources.iter();
         control::of_provider(resources.any(|one| one.binding.refreshes_from_list))
-            .filter(|one| self.extensions.has_controls && !declared.contains_key(one.name))
+            .filter(|one| self.declaration.has_controls && !declared.contains_key(one.name))
             .collect()
     }
 
@@ -254,7 +245,7 @@ impl Provider for RestProvider {
             let attribute = controls::attribute(control, self.declaration.name);
             attributes.insert(Cow::Borrowed(control.name), attribute);
         }
-        for (name, attribute) in default_values::attributes(self.declaration, &self.extensions) {
+        for (name, attribute) in default_values::attributes(self.declaration) {
             attributes.entry(name).or_insert(attribute);
         }
         Schema::new(Block {
@@ -330,9 +321,8 @@ impl Provider for RestProvider {
         }
         let mut client = Client::new(settings);
         client.provider = Some(self.declaration);
-        client.extensions = self.extensions;
-        client.default_values = default_values::configured(&self.extensions, request.config);
-        client.ignored_entries = default_values::ignored(&self.extensions, request.config);
+        client.default_values = default_values::configured(self.declaration, request.config);
+        client.ignored_entries = default_values::ignored(self.declaration, request.config);
         let client = client.observed_by(self.observer.clone());
         if let Ok(mut configured) = self.configured.lock() {
             *configured = Arc::downgrade(&client);
@@ -343,7 +333,7 @@ impl Provider for RestProvider {
     fn resource_types(&self) -> Vec<Box<dyn ResourceType<Client>>> {
         let resources = self.declaration.resources.iter();
         resources
-            .map(|resource| wrappers::resource_type(resource, self.extensions))
+            .map(|resource| wrappers::resource_type(resource))
             .chain(
                 self.hand_written(|custom| custom.resources)
                     .iter()
@@ -353,7 +343,7 @@ impl Provider for RestProvider {
     }
 
     fn list_resource_types(&self) -> Vec<Box<dyn ListResourceType<Client>>> {
-        list_resource::types(self.declaration.resources, &self.extensions)
+        list_resource::types(self.declaration.resources)
     }
 
     fn data_source_types(&self) -> Vec<Box<dyn DataSourceType<Client>>> {
@@ -362,8 +352,8 @@ impl Provider for RestProvider {
             .map(|data_source| {
                 let plain = RestDataSourceType::new(data_source)
                     .with_further_reads(self.declaration.resources);
-                let extended = Box::new(plain.extended(&self.extensions));
-                Box::new(DataSourceWithMapsType::new(extended, data_source)) as _
+                let inner = Box::new(plain.with_controls_of(self.declaration));
+                Box::new(DataSourceWithMapsType::new(inner, data_source)) as _
             })
             .chain(
                 self.hand_written(|custom| custom.data_sources)

@@ -89,7 +89,7 @@ async fn the_entry_of_a_similarity_ends_its_warning() {
             // Another order is silent, and only the live test proposes its line.
             let is_reordered = entry.contains("order") || sent == "[2,1]";
             assert_eq!(problem.is_empty(), is_reordered, "{sent}: {problem}");
-            let resource = declare(Path::new(""), &document, &before).0.resources[0];
+            let resource = declare(Path::new(""), &document, &before).resources[0];
             // The codec takes a JSON attribute as a document.
             let value = match sent.as_str().filter(|_| stored.is_object()) {
                 Some(text) => serde_json::from_str(text).unwrap(),

@@ -68,10 +68,7 @@ fn read(stored: &Json) -> Result<Provider, String> {
 }
 
 fn declaration(model: &Provider) -> String {
-    format!(
-        "{:?}",
-        (declared::provider(model), declared::extensions(model))
-    )
+    format!("{:?}", declared::provider(model))
 }
 
 /// A value in a model.

@@ -83,7 +83,9 @@ pub fn extensions(text: &str) -> Extensions {
     let mut extensions = Extensions::default();
     extensions.schemes = [("username".to_owned(), digest), ("first".to_owned(), oauth)].into();
     extensions.literal_braces = [text.to_owned()].into();
-    extensions.safeguards = [(text.to_owned(), vec!["absence".to_owned()])].into();
+    extensions.safeguards = ["*", "a"]
+        .map(|name| (name.to_owned(), vec!["absence".to_owned()]))
+        .into();
     extensions.before_request = true;
     extensions.arguments = [("region".to_owned(), argument)].into();
     extensions.default_values = [(

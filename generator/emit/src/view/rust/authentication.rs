@@ -1,11 +1,10 @@
 //! Prints a `model::Authentication` as a Rust builder call, such as `bearer("token", "ACME_TOKEN")`.
 
-use super::expression::{Expression, atom, call, reference, slice, string, tuple};
-use super::extensions::with_list;
-use crate::model::{self, Authentication, Flow, Grant, KeyLocation, Source};
+use super::expression::{Expression, atom, call, reference, slice, string, tuple, with_list};
+use crate::model::{self, Authentication, Flow, Grant, KeyLocation, SchemeExtension, Source};
 use std::collections::BTreeMap;
 
-pub fn scheme(scheme: &Authentication) -> Expression {
+pub fn scheme(scheme: &Authentication, extension: Option<&SchemeExtension>) -> Expression {
     match scheme {
         Authentication::ApiKey {
             attribute,
@@ -30,13 +29,46 @@ pub fn scheme(scheme: &Authentication) -> Expression {
             password,
             password_environment,
         } => call(
-            "basic",
+            if extension.is_some_and(|one| one.digest) {
+                "digest"
+            } else {
+                "basic"
+            },
             [
                 tuple([string(username), string(password)]),
                 tuple([string(username_environment), string(password_environment)]),
             ],
         ),
-        Authentication::Granted(grant) => call("granted", [reference(granted(grant))]),
+        Authentication::Granted(grant) => {
+            let chain = extension.into_iter().fold(granted(grant), extended);
+            call("granted", [reference(chain)])
+        }
+    }
+}
+
+fn extended(mut chain: Expression, extension: &SchemeExtension) -> Expression {
+    if let Some(discovery) = &extension.discovery {
+        chain = chain.method(
+            "discovery",
+            [source(&discovery.url), string(&discovery.default)],
+        );
+    }
+    if let Some(key_id) = &extension.private_key_jwt {
+        chain = chain.method("private_key_jwt", [source(key_id)]);
+    }
+    if let Some(oidc) = &extension.oidc {
+        let flow = atom(format!("OidcFlow::{:?}", oidc.flow));
+        chain = chain.method("oidc", [source(&oidc.token), source(&oidc.file), flow]);
+    }
+    if extension.basic_login {
+        chain = chain.method("basic_login", []);
+    }
+    if let Some(body) = &extension.login_body {
+        chain = chain.method("login_body", [string(body)]);
+    }
+    match &extension.login {
+        Some(stated) => chain.method("steps", [login(stated)]),
+        None => chain,
     }
 }
 
@@ -67,7 +99,7 @@ pub fn source(source: &Source) -> Expression {
     tuple([string(&source.attribute), string(&source.environment)])
 }
 
-pub fn login(login: &model::Login) -> Expression {
+fn login(login: &model::Login) -> Expression {
     let names = |all: &[String]| all.iter().map(|name| string(name)).collect();
     let mut chain = call(
         "Login::new",

@@ -1,8 +1,7 @@
 //! Prints what a type does beyond sending its requests: its expressions and error checks, its switches, the reads of its
 //! tasks, and how it writes.
 
-use super::expression::{Expression, atom, call, slice, source_code, string, tuple};
-use super::extensions::with_list;
+use super::expression::{Expression, atom, call, slice, source_code, string, tuple, with_list};
 use crate::model::{Expressions, Fact, Poll, Reason, Resource, Switch, Switched};
 
 /// The operations of the API that a resource does not use, and that its messages mention.

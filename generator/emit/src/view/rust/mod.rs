@@ -9,7 +9,7 @@
 //! | How are its requests printed? | `operation`, `paging` |
 //! | How are its waits, its deletion and its state printed? | `waiting`, `destroy`, `state` |
 //! | How is hand-written code registered? | `hooks`, `custom` |
-//! | Which further settings has the provider block? | `extensions` |
+//! | How does Terraform see a resource? | `blocks` |
 //! | How does an expression become text? | `expression`, `literal`, `layout` |
 
 pub mod action;
@@ -17,13 +17,13 @@ pub mod attribute;
 mod authentication;
 pub mod behaviour;
 pub mod beside;
+pub mod blocks;
 mod connection;
 pub mod custom;
 pub mod data_source;
 mod destroy;
 pub mod ephemeral;
 pub mod expression;
-pub mod extensions;
 pub mod hooks;
 pub mod layout;
 pub mod literal;

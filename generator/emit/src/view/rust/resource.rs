@@ -1,7 +1,7 @@
 //! Prints a `model::Resource` as Rust in `src/resources/`: its schema, and the `Binding` with its HTTP operations.
 
 use super::attribute::{AttributePrinter, described, texts};
-use super::expression::{Expression, atom, call, reference, slice, string, tuple};
+use super::expression::{Expression, atom, call, reference, slice, string, tuple, with_list};
 use super::layout::right_side;
 use super::{behaviour, hooks, operation, path_parameter, waiting};
 use crate::model;
@@ -11,9 +11,10 @@ pub fn resource(
     type_name: &str,
     module: &str,
     page: crate::view::PageView,
-    (resource, unused): (&model::Resource, behaviour::Unused<'_>),
+    (provider, unused): (&model::Provider, behaviour::Unused<'_>),
     printer: &AttributePrinter,
 ) -> ResourceView {
+    let resource = &provider.resources[type_name];
     let tree = printer.tree(
         "pub static ATTRIBUTES: &[Attribute] =",
         "",
@@ -24,7 +25,7 @@ pub fn resource(
         type_name: type_name.to_owned(),
         declaration: right_side(
             "pub static RESOURCE: Resource =",
-            &declaration(type_name, resource),
+            &declaration(type_name, resource, provider),
         ),
         attributes: tree.attributes,
         objects: tree.objects,
@@ -33,12 +34,16 @@ pub fn resource(
             &behaviour::binding(binding(resource), resource, unused),
         ),
         hooks: hooks::hooks(module, resource).into_iter().collect(),
-        layouts: Vec::from_iter(super::extensions::layout(type_name, module, resource)),
+        layouts: Vec::from_iter(super::blocks::layout(type_name, module, resource)),
         page,
     }
 }
 
-fn declaration(type_name: &str, resource: &model::Resource) -> Expression {
+fn declaration(
+    type_name: &str,
+    resource: &model::Resource,
+    provider: &model::Provider,
+) -> Expression {
     let mut chain = call(
         "Resource::new",
         [
@@ -56,6 +61,14 @@ fn declaration(type_name: &str, resource: &model::Resource) -> Expression {
     chain = super::state::history(chain, resource);
     if hooks::are_declared(resource) {
         chain = chain.method("hooks", [reference(atom("HOOKS"))]);
+    }
+    if resource.has_layout() {
+        chain = chain.method("layout", [reference(atom("LAYOUT"))]);
+    }
+    let defaulted = provider.extensions.defaulted(type_name).map(string);
+    chain = with_list(chain, "default_values", defaulted.collect());
+    if let Some(own) = provider.own_safeguards(type_name) {
+        chain = chain.method("safeguards", [super::settings::safeguards(&own)]);
     }
     described(chain, &resource.deprecated, &resource.description)
 }

@@ -1,8 +1,10 @@
 //! Prints a `model::Provider` as the Rust declaration in `src/provider.rs`.
 
-use super::expression::{Expression, atom, call, reference, slice, string, tuple};
+use super::expression::{Expression, atom, call, reference, slice, string, tuple, with_list};
 use super::{authentication, connection, path_parameter};
-use crate::model;
+use crate::model::{self, BEFORE_REQUEST, HookArgument};
+use std::collections::BTreeSet;
+use tfsdk_conventions::Safeguard;
 
 pub fn declaration(model: &model::Provider) -> Expression {
     let mut chain = call(
@@ -33,7 +35,9 @@ pub fn declaration(model: &model::Provider) -> Expression {
     }
     if !model.authentication.is_empty() {
         let schemes = model.authentication.iter();
-        let schemes = schemes.map(authentication::scheme).collect();
+        let schemes = schemes
+            .map(|one| authentication::scheme(one, model.extensions.schemes.get(one.name())))
+            .collect();
         chain = chain.method("authentication", [slice(schemes)]);
     }
     if !model.signing.is_empty() {
@@ -47,6 +51,11 @@ pub fn declaration(model: &model::Provider) -> Expression {
         let headers = headers.map(|(name, value)| tuple([string(name), string(value)]));
         chain = chain.method("headers", [slice(headers.collect())]);
     }
+    chain = with_hook(chain, &model.extensions).method("controls", []);
+    chain = chain.method(
+        "safeguards",
+        [safeguards(&model.safeguards(Safeguard::OTHER_TYPES))],
+    );
     if !model.resources.is_empty() {
         chain = chain.method("resources", [atom("crate::resources::RESOURCES")]);
     }
@@ -64,6 +73,34 @@ pub fn declaration(model: &model::Provider) -> Expression {
         chain = chain.method("custom", [reference(atom("crate::custom::CUSTOM"))]);
     }
     chain
+}
+
+pub fn safeguards(all: &BTreeSet<Safeguard>) -> Expression {
+    let all = all.iter().map(|one| atom(format!("Safeguard::{one:?}")));
+    slice(all.collect())
+}
+
+/// Appends the `before_request` hook, and the arguments that it and the token requests may name.
+fn with_hook(mut chain: Expression, further: &model::Extensions) -> Expression {
+    if further.before_request {
+        let function = format!("crate::hooks::{BEFORE_REQUEST}::{BEFORE_REQUEST}");
+        chain = chain.method("before_request", [atom(function)]);
+    }
+    let arguments = further.arguments.iter().map(argument);
+    chain = with_list(chain, "arguments", arguments.collect());
+    let literal = further.literal_braces.iter().map(|text| string(text));
+    with_list(chain, "literal_braces", literal.collect())
+}
+
+fn argument((name, one): (&String, &HookArgument)) -> Expression {
+    let mut argument = call("hook_argument", [string(name), string(&one.environment)]);
+    if !one.sensitive {
+        argument = argument.method("not_sensitive", []);
+    }
+    if !one.description.is_empty() {
+        argument = argument.method("describe", [string(&one.description)]);
+    }
+    argument
 }
 
 fn variable(name: &str, variable: &model::Variable) -> Expression {

@@ -2,7 +2,7 @@
 
 use super::given::{self, Given};
 use super::{Environment, Secrecy, hook_parameters};
-use crate::declaration::{Extensions, Source};
+use crate::declaration::{Provider, Source};
 use crate::failure::Failure;
 use crate::hooks::{Attempt, BeforeRequest};
 use crate::value::secrets::Secrets;
@@ -25,16 +25,12 @@ impl fmt::Debug for Hook {
 }
 
 impl Hook {
-    pub(super) fn new(
-        extensions: &Extensions,
-        config: &Value,
-        environment: Environment<'_>,
-    ) -> Self {
+    pub(super) fn new(provider: &Provider, config: &Value, environment: Environment<'_>) -> Self {
         let mut hook = Self {
-            function: extensions.before_request,
+            function: provider.before_request,
             ..Self::default()
         };
-        for parameter in hook_parameters(extensions) {
+        for parameter in hook_parameters(provider) {
             let given = given::find(&parameter, config, environment).unwrap_or_else(|failure| {
                 hook.unknown = Some(failure);
                 None

@@ -5,7 +5,7 @@ use super::grant::{self, TokenRequest};
 use super::parameters::oidc_parameters;
 use super::{assertion, file};
 use crate::client::servers::Servers;
-use crate::declaration::{Extensions, Grant, OidcFlow};
+use crate::declaration::{Authentication, Grant, OidcFlow};
 use crate::failure::Failure;
 
 /// How the encoded header of a JWT begins.
@@ -20,11 +20,10 @@ pub(super) struct Identity {
 impl Identity {
     /// The token or its file, if `scheme` takes one and it is set. The provider block wins over the environment.
     pub(super) fn find(
-        scheme: &str,
-        extensions: &Extensions,
+        scheme: &Authentication,
         servers: Servers<'_>,
     ) -> Result<Option<Self>, Failure> {
-        let Some((sources, flow)) = extensions.oidc_of(scheme) else {
+        let Some((sources, flow)) = scheme.oidc() else {
             return Ok(None);
         };
         let [token, file] = oidc_parameters(sources)
@@ -126,12 +125,8 @@ pub(super) fn refresh_request(
 }
 
 /// The error for an identity token of `scheme` that is set to the empty string, as by a pipeline that could not fetch it.
-pub(super) fn empty_failure(
-    scheme: &str,
-    extensions: &Extensions,
-    servers: Servers<'_>,
-) -> Option<Failure> {
-    let (sources, _) = extensions.oidc_of(scheme)?;
+pub(super) fn empty_failure(scheme: &Authentication, servers: Servers<'_>) -> Option<Failure> {
+    let (sources, _) = scheme.oidc()?;
     let mut parameters = oidc_parameters(sources).into_iter();
     let empty = parameters.find(|one| given::is_empty(one, servers.config, servers.environment))?;
     let (attribute, variable) = empty.source;

@@ -1,7 +1,7 @@
 //! The arguments that each security scheme adds to the provider block.
 
 use super::login;
-use crate::declaration::{Authentication, Extensions, Flow, Grant, Login, Source};
+use crate::declaration::{Authentication, Flow, Grant, Login, Provider, Source};
 
 /// One provider argument of a security scheme.
 #[derive(Clone, Copy, Debug)]
@@ -51,7 +51,7 @@ const fn open(source: Source, what: &'static str) -> Parameter {
 }
 
 /// The arguments of a scheme: the required ones first, in the order of their declaration.
-pub(crate) fn parameters(scheme: &Authentication, extensions: &Extensions) -> Vec<Parameter> {
+pub(crate) fn parameters(scheme: &Authentication, provider: &Provider) -> Vec<Parameter> {
     match *scheme {
         Authentication::ApiKey {
             attribute,
@@ -65,21 +65,22 @@ pub(crate) fn parameters(scheme: &Authentication, extensions: &Extensions) -> Ve
         Authentication::Basic {
             attributes,
             environment,
+            ..
         } => user((attributes.0, environment.0), (attributes.1, environment.1)).into(),
-        Authentication::Granted(grant) => match extensions.login_of(scheme.name()) {
-            Some(login) => of_login(grant, login, extensions),
-            None => of_grant(grant, extensions.key_id_of(scheme.name())),
+        Authentication::Granted(grant) => match grant.login {
+            Some(login) => of_login(grant, login, provider),
+            None => of_grant(grant, grant.key_id),
         },
     }
 }
 
-fn of_login(grant: &Grant, declared: Login, extensions: &Extensions) -> Vec<Parameter> {
+fn of_login(grant: &Grant, declared: Login, provider: &Provider) -> Vec<Parameter> {
     let mut all = of_grant(grant, None);
-    if !login::has_user(grant, Some(declared)) {
+    if !login::has_user(grant) {
         all.clear();
     }
     let needed =
-        hook_parameters(extensions).filter(|argument| declared.needs.contains(&argument.source.0));
+        hook_parameters(provider).filter(|argument| declared.needs.contains(&argument.source.0));
     all.extend(needed.map(|argument| Parameter {
         need: Need::Needed,
         ..argument
@@ -88,8 +89,8 @@ fn of_login(grant: &Grant, declared: Login, extensions: &Extensions) -> Vec<Para
 }
 
 /// The arguments of the `before_request` hook.
-pub(crate) fn hook_parameters(extensions: &Extensions) -> impl Iterator<Item = Parameter> {
-    let arguments = extensions.arguments.iter();
+pub(crate) fn hook_parameters(provider: &Provider) -> impl Iterator<Item = Parameter> {
+    let arguments = provider.arguments.iter();
     arguments.map(|argument| match argument.sensitive {
         true => optional(secret(argument.source, argument.doc)),
         false => optional(open(argument.source, argument.doc)),

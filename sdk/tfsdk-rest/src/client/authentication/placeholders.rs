@@ -5,7 +5,7 @@ use super::given::{self, Given};
 use super::login;
 use super::parameters::hook_parameters;
 use crate::client::servers::Servers;
-use crate::declaration::{Extensions, Grant};
+use crate::declaration::Grant;
 use crate::failure::Failure;
 use crate::value::member;
 use crate::wire::request::path::encode;
@@ -19,22 +19,17 @@ pub(super) struct Placeholders(BTreeMap<&'static str, Option<String>>);
 
 impl Placeholders {
     /// The server variables and the provider's own arguments that `grant` or its login names.
-    pub(super) fn of(
-        grant: &Grant,
-        extensions: &Extensions,
-        servers: Servers<'_>,
-    ) -> Result<Self, Failure> {
-        let of_login = login::templates(grant, extensions);
+    pub(super) fn of(grant: &Grant, servers: Servers<'_>) -> Result<Self, Failure> {
+        let (provider, of_login) = (servers.declaration, login::templates(grant));
         let is_named = |name: &str| {
             let fields = grant.fields.iter().map(|(_, value)| *value);
             let texts = fields.chain(grant.scopes.iter().copied());
-            let templates = texts.filter(|text| !extensions.literal_braces.contains(text));
+            let templates = texts.filter(|text| !provider.literal_braces.contains(text));
             let mut texts = templates.chain(of_login.iter().copied());
             texts.any(|text| text.contains(&format!("{{{name}}}")))
         };
         let mut values = BTreeMap::new();
-        for variable in servers
-            .declaration
+        for variable in provider
             .variables
             .iter()
             .filter(|variable| is_named(variable.attribute))
@@ -44,7 +39,7 @@ impl Placeholders {
                 Some(servers.variable_of_login(variable)?),
             );
         }
-        for argument in hook_parameters(extensions).filter(|argument| is_named(argument.source.0)) {
+        for argument in hook_parameters(provider).filter(|argument| is_named(argument.source.0)) {
             let given = given::find(&argument, servers.config, servers.environment)?;
             // A login may require an empty string, as for a default site.
             let in_block = || member(servers.config, argument.source.0).as_str();

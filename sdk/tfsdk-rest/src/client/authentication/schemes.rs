@@ -9,7 +9,7 @@ use super::placeholders::Placeholders;
 use super::{Credentials, Environment, TokenSource, fixed, login, unsent};
 use crate::client::servers::Servers;
 use crate::declaration::OidcFlow;
-use crate::declaration::{Authentication, Extensions, Flow, Provider, Signing};
+use crate::declaration::{Authentication, Flow, Provider, Signing};
 use crate::failure::Failure;
 use crate::value::secrets::Secrets;
 use std::sync::Arc;
@@ -73,7 +73,6 @@ impl Authenticator {
     /// Reads the credentials from the provider block and the environment.
     pub(crate) fn new(
         declaration: &'static Provider,
-        extensions: &Extensions,
         config: &Value,
         environment: Environment<'_>,
     ) -> Self {
@@ -83,9 +82,7 @@ impl Authenticator {
             environment,
         };
         let all = declaration.authentication;
-        let schemes = all
-            .iter()
-            .map(|declared| Scheme::new(declared, extensions, servers));
+        let schemes = all.iter().map(|declared| Scheme::new(declared, servers));
         let signing = match declaration.signing {
             [] => all.iter().map(|scheme| vec![scheme.name()]).collect(),
             signing => signing.iter().map(|names| names.to_vec()).collect(),
@@ -93,7 +90,7 @@ impl Authenticator {
         Self {
             schemes: schemes.collect(),
             signing,
-            hook: Hook::new(extensions, config, environment),
+            hook: Hook::new(declaration, config, environment),
         }
     }
 
@@ -303,31 +300,27 @@ impl Authenticator {
 }
 
 impl Scheme {
-    fn new(
-        declared: &'static Authentication,
-        extensions: &Extensions,
-        servers: Servers<'_>,
-    ) -> Self {
-        let oidc = extensions
-            .oidc_of(declared.name())
+    fn new(declared: &'static Authentication, servers: Servers<'_>) -> Self {
+        let oidc = declared
+            .oidc()
             .map(|([token, file], _)| format!("`{}` or `{}`", token.0, file.0));
         let mut scheme = Self {
             declared,
-            parameters: parameters(declared, extensions),
+            parameters: parameters(declared, servers.declaration),
             status: Status::Missing,
             origins: Vec::new(),
             place: Place::Environment,
             missing: Vec::new(),
             oidc: oidc.unwrap_or_default(),
-            empty_identity: oidc::empty_failure(declared.name(), extensions, servers),
+            empty_identity: oidc::empty_failure(declared, servers),
         };
-        if let Err(failure) = scheme.configure(extensions, servers) {
+        if let Err(failure) = scheme.configure(servers) {
             (scheme.status, scheme.place) = (Status::Failed(failure), Place::Block);
         }
         scheme
     }
 
-    fn configure(&mut self, extensions: &Extensions, servers: Servers<'_>) -> Result<(), Failure> {
+    fn configure(&mut self, servers: Servers<'_>) -> Result<(), Failure> {
         let (config, environment) = (servers.config, servers.environment);
         let values = self
             .parameters
@@ -340,7 +333,7 @@ impl Scheme {
             .zip(&values)
             .filter(|(one, given)| one.need == Need::Needed && given.is_none());
         self.missing = unset.map(|(one, _)| *one).collect();
-        let identity = Identity::find(self.declared.name(), extensions, servers)?;
+        let identity = Identity::find(self.declared, servers)?;
         let identity = identity.filter(|one| self.yields_to(one, &mut values));
         for given in values
             .iter()
@@ -357,13 +350,7 @@ impl Scheme {
         }
         if self.missing.is_empty() || has_empty_part || identity.is_some() {
             self.missing.clear();
-            self.status = status(
-                self.declared,
-                extensions,
-                (values, identity),
-                &self.origins,
-                servers,
-            );
+            self.status = status(self.declared, (values, identity), &self.origins, servers);
         }
         Ok(())
     }
@@ -389,7 +376,6 @@ impl Scheme {
 
 fn status(
     declared: &'static Authentication,
-    extensions: &Extensions,
     (values, identity): (Vec<Option<Given>>, Option<Identity>),
     origins: &[String],
     servers: Servers<'_>,
@@ -399,45 +385,46 @@ fn status(
         .map(|given| given.map_or_else(Vec::new, |given| given.words))
         .collect();
     if let Authentication::Granted(grant) = declared {
-        let mut placeholders = match Placeholders::of(grant, extensions, servers) {
+        let mut placeholders = match Placeholders::of(grant, servers) {
             Ok(placeholders) => placeholders,
             Err(failure) => return Status::Failed(failure),
         };
-        let filled = placeholders.grant(grant, extensions.literal_braces);
+        let filled = placeholders.grant(grant, servers.declaration.literal_braces);
         let is_login = grant.flow == Flow::Login;
         if let [username, password, ..] = &values[..]
             && is_login
-            && login::has_user(grant, extensions.login_of(declared.name()))
+            && login::has_user(grant)
         {
             placeholders.set("username", username.concat());
             placeholders.set("password", password.concat());
         }
         // Some APIs demand their own URL in `Referer` or `Origin`.
-        if extensions.login_of(declared.name()).is_some()
+        if grant.login.is_some()
             && let Ok(endpoint) = servers.endpoint()
         {
             placeholders.set("endpoint", endpoint.origin());
         }
         let address = match grant.address {
             None if is_login => servers.login_address(grant.default_address),
-            _ => servers.token_address(grant, extensions.discovery_of(declared.name())),
+            _ => servers.token_address(grant),
         };
         let mut source = TokenSource::new(filled, values, origins, address);
-        source.mask(&Hook::new(extensions, servers.config, servers.environment).secrets);
+        source.mask(&Hook::new(servers.declaration, servers.config, servers.environment).secrets);
         if is_login {
-            source.use_login(extensions, placeholders);
+            source.use_login(placeholders);
         }
         if let Some(identity) = identity {
             source.use_identity(identity);
         }
-        if extensions.key_id_of(declared.name()).is_some() {
+        if grant.key_id.is_some() {
             source.use_private_key();
         }
         return Status::Fetched(Arc::new(source));
     }
     let values: Vec<String> = values.iter().map(|words| words.concat()).collect();
     #[cfg(feature = "digest")]
-    if let (true, [username, password]) = (extensions.digest.contains(&declared.name()), &*values) {
+    if let (Authentication::Basic { digest: true, .. }, [username, password]) = (declared, &*values)
+    {
         return Status::Fixed(super::digest::credentials(username, password));
     }
     match fixed::apply(declared, &values) {

@@ -29,12 +29,7 @@ pub(crate) fn signing_in(
     config: &Value,
     environment: Environment<'_>,
 ) -> Authenticator {
-    Authenticator::new(
-        declared(schemes, &[]),
-        &Default::default(),
-        config,
-        environment,
-    )
+    Authenticator::new(declared(schemes, &[]), config, environment)
 }
 
 fn credentials(
@@ -167,7 +162,7 @@ const TEAM: &[Authentication] = &[
 /// The values that a call carries which wants `own`, or why there are none.
 fn chosen(given: &[(&str, &str)], own: Signing) -> String {
     let provider = declared(TEAM, &[&["api_key", "app_key"], &["token"]]);
-    match Authenticator::new(provider, &Default::default(), &config(given), &nothing).choose(own) {
+    match Authenticator::new(provider, &config(given), &nothing).choose(own) {
         Err(failure) => failure.to_string(),
         Ok(choice) => {
             let values = choice.fixed.headers.iter();
@@ -256,7 +251,7 @@ fn an_unsent_credential_is_only_a_warning_in_the_environment() {
     let token = |name: &str| (name == "ACME_TOKEN").then(|| "t0ken".to_owned());
     for (given, is_error) in [(&[][..], false), (&[("token", "t0ken")][..], true)] {
         let mut warnings = tfsdk::Diagnostics::new();
-        let credentials = Authenticator::new(provider, &Default::default(), &config(given), &token);
+        let credentials = Authenticator::new(provider, &config(given), &token);
         let failure = credentials.unsent(provider, &mut warnings);
         assert_eq!(
             (failure.is_some(), warnings.is_empty()),

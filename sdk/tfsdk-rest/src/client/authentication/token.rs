@@ -10,7 +10,7 @@ use super::{Credentials, Reception, command, file, fixed, jwt, login};
 use crate::client::Settings;
 use crate::client::servers::TokenAddress;
 use crate::client::transport::HttpClient;
-use crate::declaration::{Extensions, Flow, Grant, Login, OidcFlow, Placement, gone};
+use crate::declaration::{Flow, Grant, Login, OidcFlow, Placement, gone};
 use crate::failure::Failure;
 use crate::value::secrets::{Learned, Secrets};
 use base64::prelude::{BASE64_STANDARD, Engine};
@@ -153,22 +153,18 @@ impl TokenSource {
     }
 
     /// Gives a login the `values` of its placeholders.
-    pub(super) fn use_login(&mut self, extensions: &Extensions, values: Placeholders) {
-        let scheme = self.grant.first.0;
-        if let Some(login) = extensions.login_of(scheme) {
+    pub(super) fn use_login(&mut self, values: Placeholders) {
+        if let Some(login) = self.grant.login {
             self.login = Some((login, values));
             return;
         }
         let inputs = self.inputs(None);
-        let mut request = match extensions
-            .login_body_of(scheme)
-            .map(|body| values.body(body))
-        {
+        let mut request = match self.grant.login_body.map(|body| values.body(body)) {
             None => grant::request(self.grant, inputs),
             Some(Ok(body)) => TokenRequest::of_body(&body, self.grant.form),
             Some(Err(failure)) => return self.address = Err(failure),
         };
-        if extensions.basic_logins.contains(&scheme) {
+        if self.grant.is_basic_login {
             let pair = BASE64_STANDARD.encode(format!("{}:{}", inputs.first, inputs.second));
             self.secrets.add(&pair);
             request.authorization = Some(format!("Basic {pair}"));

@@ -14,20 +14,16 @@ pub(crate) enum TokenAddress {
 }
 
 impl Servers<'_> {
-    /// The URL at which `grant` requests tokens. `discovery` is the argument for the discovery URL, with its default.
+    /// The URL at which `grant` requests tokens.
     ///
     /// # Errors
     /// The URL is missing or invalid, or would send secrets to another host than the configured one.
-    pub(crate) fn token_address(
-        &self,
-        grant: &Grant,
-        discovery: Option<(Source, &str)>,
-    ) -> Result<TokenAddress, Failure> {
+    pub(crate) fn token_address(&self, grant: &Grant) -> Result<TokenAddress, Failure> {
         let is_set = match grant.address {
             Some((attribute, variable)) => self.given(attribute, variable)?.is_some(),
             None => false,
         };
-        if let Some((source, default)) = discovery.filter(|_| !is_set) {
+        if let Some((source, default)) = grant.discovery.filter(|_| !is_set) {
             let url = self.url("discovery URL", source, default)?;
             return Ok(TokenAddress::Discovered(url, grant.address));
         }

@@ -1,7 +1,7 @@
 //! Runs the hook that a forwarded call names.
 
 use super::message::{MALFORMED, Message};
-use crate::declaration::{Extensions, Hooks, Provider};
+use crate::declaration::{Hooks, Provider};
 use crate::hooks::attribute::Occurrence;
 use crate::hooks::{
     Attempt, AttributePlan, BeforeCall, Known, Outcome, Outgoing, Plan, PlanAttribute, Planning,
@@ -13,9 +13,9 @@ use tfsdk::{AttributePath, Diagnostic, Severity};
 const MISSING: &str = "the crate does not have this hook; run `gen provider`";
 
 /// The reply to one line from [`forward`](super::forward).
-pub fn answer(provider: &Provider, extensions: &Extensions, line: &str) -> String {
+pub fn answer(provider: &Provider, line: &str) -> String {
     let mut reply = Message::new();
-    let run = || dispatch(provider, extensions, &Message::parse(line)?, &mut reply);
+    let run = || dispatch(provider, &Message::parse(line)?, &mut reply);
     let outcome = catch_unwind(AssertUnwindSafe(run)).unwrap_or_else(|panic| {
         let formatted = panic.downcast_ref::<String>().map(String::as_str);
         let text = formatted.or(panic.downcast_ref::<&str>().copied());
@@ -25,19 +25,16 @@ pub fn answer(provider: &Provider, extensions: &Extensions, line: &str) -> Strin
     reply.0.to_string()
 }
 
-fn dispatch(
-    provider: &Provider,
-    extensions: &Extensions,
-    call: &Message,
-    reply: &mut Message,
-) -> Outcome {
+fn dispatch(provider: &Provider, call: &Message, reply: &mut Message) -> Outcome {
     let [config, plan, prior] = ["config", "plan", "prior"].map(|name| call.value(name));
     let known = Known::nothing().config(&config).plan(&plan).prior(&prior);
     let hooks = hooks_of(provider, call).ok_or(MISSING);
-    let layout = extensions.layout(call.text("type")).ok_or(MISSING);
+    let mut resources = provider.resources.iter();
+    let resource = resources.find(|one| one.type_name == call.text("type"));
+    let layout = resource.and_then(|one| one.layout).ok_or(MISSING);
     let mut json = call.json("json").clone();
     match (call.text("point"), call.text("attribute")) {
-        ("before_request", _) => return before_request(extensions, call, reply),
+        ("before_request", _) => return before_request(provider, call, reply),
         ("plan", "") => return plan_resource(hooks?.plan.ok_or(MISSING)?, known, reply),
         ("plan", name) => {
             return plan_attribute(find(layout?.plan_modifiers, name)?, known, call, reply);
@@ -157,11 +154,11 @@ fn plan_attribute(
     Ok(())
 }
 
-fn before_request(extensions: &Extensions, call: &Message, reply: &mut Message) -> Outcome {
-    let hook = extensions.before_request.ok_or(MISSING)?;
+fn before_request(provider: &Provider, call: &Message, reply: &mut Message) -> Outcome {
+    let hook = provider.before_request.ok_or(MISSING)?;
     let mut request = call.request().ok_or(MALFORMED)?;
     let given = |name: &str| call.json("arguments").get(name)?.as_str();
-    let sources = extensions.arguments.iter().map(|argument| argument.source);
+    let sources = provider.arguments.iter().map(|argument| argument.source);
     let arguments = Vec::from_iter(sources.map(|source| (source, given(source.0))));
     hook(&mut Attempt {
         request: &mut request,

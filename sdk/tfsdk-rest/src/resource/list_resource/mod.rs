@@ -21,7 +21,7 @@ use super::wrappers::default_values::Split;
 use super::wrappers::layout::Translator;
 use super::{RestResource, identity};
 use crate::client::Client;
-use crate::declaration::{self, Attribute, Extensions, Operation};
+use crate::declaration::{self, Attribute, Operation};
 use crate::schema::{self, Sets};
 use std::borrow::Cow;
 use std::collections::BTreeMap;
@@ -32,12 +32,10 @@ use tfsdk::schema::{Presence, Schema};
 /// The list resource types of all resources that can be listed.
 pub(crate) fn types(
     resources: &'static [&'static declaration::Resource],
-    extensions: &Extensions,
 ) -> Vec<Box<dyn ListResourceType<Client>>> {
     let mut types: Vec<Box<dyn ListResourceType<Client>>> = Vec::new();
     for resource in resources {
-        if let Some(mut list_type) = RestListResourceType::new(resource) {
-            list_type.extensions = *extensions;
+        if let Some(list_type) = RestListResourceType::new(resource) {
             types.push(Box::new(list_type));
         }
     }
@@ -49,7 +47,6 @@ pub(crate) fn types(
 pub struct RestListResourceType {
     declaration: &'static declaration::Resource,
     list: &'static Operation,
-    extensions: Extensions,
 }
 
 impl RestListResourceType {
@@ -63,11 +60,7 @@ impl RestListResourceType {
         }
         // Terraform identifies each result by its resource identity.
         identity::schema::schema(declaration)?;
-        Some(Self {
-            declaration,
-            list,
-            extensions: Extensions::new(),
-        })
+        Some(Self { declaration, list })
     }
 }
 
@@ -103,9 +96,8 @@ impl ListResourceType<Client> for RestListResourceType {
     }
 
     fn list_resource(&self, data: Option<Arc<Client>>) -> Box<dyn ListResource> {
-        let type_name = self.declaration.type_name;
-        let layout = self.extensions.layout(type_name);
-        let defaulted = self.extensions.defaulted(type_name);
+        let layout = self.declaration.layout;
+        let defaulted = self.declaration.default_values.iter().copied();
         Box::new(RestListResource {
             splits: defaulted
                 .map(|name| Split::new(self.declaration.attributes, name, data.as_deref()))

@@ -24,7 +24,7 @@ pub(crate) mod twins;
 
 use super::RestResourceType;
 use crate::client::Client;
-use crate::declaration::{Extensions, Resource};
+use crate::declaration::Resource;
 use default_values::WithDefaultsType;
 use keyed_maps::WithMapsType;
 use layout::LaidOutType;
@@ -34,15 +34,14 @@ use twins::WithTwinsType;
 /// The type of `resource`, in the wrappers that it needs.
 pub(crate) fn resource_type(
     resource: &'static Resource,
-    extensions: Extensions,
-) -> Box<dyn ResourceType<Client>> {
-    let build = move |resource: &'static Resource| {
+    ) -> Box<dyn ResourceType<Client>> {
+    let build = |resource: &'static Resource| {
         let plain = RestResourceType::new(resource);
-        let laid_out: Box<dyn ResourceType<Client>> = match extensions.layout(resource.type_name) {
+        let laid_out: Box<dyn ResourceType<Client>> = match resource.layout {
             Some(layout) => Box::new(LaidOutType::new(plain, layout)),
             None => Box::new(plain),
         };
-        let defaulted = extensions.defaulted(resource.type_name);
+        let defaulted = resource.default_values.iter().copied();
         defaulted.fold(laid_out, |inner, name| {
             Box::new(WithDefaultsType::new(inner, resource.attributes, name))
         })

@@ -32,7 +32,7 @@ use super::placeholders::Placeholders;
 use super::token::TokenSource;
 use super::{Credentials, jwt};
 use crate::client::Settings;
-use crate::declaration::{Extensions, Grant, Login, LoginOutput, LoginRequest};
+use crate::declaration::{Grant, Login, LoginOutput, LoginRequest};
 use crate::failure::Failure;
 use crate::wire::response::{Response, parse_quietly, reports_error};
 use cookies::{ALL, Cookie, Jar};
@@ -43,9 +43,9 @@ use std::time::{Duration, SystemTime};
 use tfsdk::Context;
 
 /// The texts of the login of `grant` that may have placeholders, besides the grant's fields.
-pub(super) fn templates(grant: &Grant, extensions: &Extensions) -> Vec<&'static str> {
-    let Some(login) = extensions.login_of(grant.first.0) else {
-        return Vec::from_iter(extensions.login_body_of(grant.first.0));
+pub(super) fn templates(grant: &Grant) -> Vec<&'static str> {
+    let Some(login) = grant.login else {
+        return Vec::from_iter(grant.login_body);
     };
     let requests = || login.steps.iter().chain(&login.logout);
     let parameters = requests().flat_map(|one| one.parameters).chain(login.sends);
@@ -54,8 +54,10 @@ pub(super) fn templates(grant: &Grant, extensions: &Extensions) -> Vec<&'static 
 }
 
 /// Whether the grant's first two arguments are a username and a password.
-pub(super) fn has_user(grant: &Grant, login: Option<Login>) -> bool {
-    login.is_none_or(|login| !login.needs.contains(&grant.first.0))
+pub(super) fn has_user(grant: &Grant) -> bool {
+    grant
+        .login
+        .is_none_or(|login| !login.needs.contains(&grant.first.0))
 }
 
 /// A request as messages describe it, and its response.
