@@ -11,7 +11,8 @@ const SESSIONS: &str = "see `authentication::sessions`";
 /// Words that the kiosk does not use, and why.
 const UNUSED: &[(&str, &str)] = &[
     ("Form::Quantity", "see `api_quirks::conventions`"),
-    ("Operation::supplies", "see `api_quirks::several_requests`"),
+    ("then::further_read", "see `api_quirks::several_requests`"),
+    ("then::member_edit", "see `api_quirks::several_requests`"),
     ("Attribute::accepts_similar", "see `convergence::verdicts`"),
     ("Attribute::identifies", "see `convergence::addressing`"),
     ("Attribute::kept_by_mask", "see `convergence::stops`"),
@@ -50,7 +51,6 @@ const UNUSED: &[(&str, &str)] = &[
         "see `authentication::login_bodies`",
     ),
     ("Grant::login_body", "see `authentication::login_bodies`"),
-    ("Binding::switches", "see `sweep::whole::pump`"),
     ("switch::switch", "see `sweep::whole::pump`"),
     ("Binding::polls", "see `sweep::inferred`"),
     ("Attribute::survives_renames", "see `convergence::origins`"),
@@ -334,6 +334,7 @@ const LEVELS: &[(usize, usize)] = &[
     (10, 516),
     (11, 535),
     (12, 541),
+    (13, 545),
 ];
 
 #[test]

@@ -3,7 +3,7 @@
 use super::attribute::literal;
 use super::operation::{operation, path_parameters, polls};
 use super::{leak, pairs, slice, text, texts, waiting};
-use gen_model::model::{self, Fact};
+use gen_model::model::{self, Fact, ThenRole};
 use tfsdk_rest::declaration as declared;
 
 pub(crate) fn binding(resource: &model::Resource) -> declared::Binding {
@@ -23,14 +23,7 @@ pub(crate) fn binding(resource: &model::Resource) -> declared::Binding {
         update: optional(&operations.update),
         delete: optional(&operations.delete),
         list: optional(&operations.list),
-        then: {
-            let then = operations.then.iter().map(|then| declared::Then {
-                when: same_variant!(then.when, When => When:
-                    Create Update Either BeforeDelete Delete),
-                operation: operation(&then.call),
-            });
-            slice(then)
-        },
+        then: slice(resource.roles().map(further_request)),
         path_parameters: path_parameters(all.flatten()),
         from_provider: pairs(
             &resource
@@ -83,7 +76,6 @@ pub(crate) fn binding(resource: &model::Resource) -> declared::Binding {
         },
         key: resource.key().map_or("", |key| text(key)),
         expressions: pairs(&resource.expressions()),
-        switches: slice(resource.switches().iter().map(switch)),
         polls: polls(&resource.reasons),
         refreshes_from_list: Fact::RefreshesFromList.is_among(&resource.reasons),
         keeps_omitted: Fact::KeepsOmitted.is_among(&resource.reasons),
@@ -95,7 +87,22 @@ pub(crate) fn binding(resource: &model::Resource) -> declared::Binding {
     waiting::waiting(built, &resource.waiting)
 }
 
-fn switch(switch: &model::Switch) -> declared::Switch {
+fn further_request((then, role): (&model::Then, ThenRole<'_>)) -> declared::Then {
+    let call = operation(&then.call);
+    let step = |when: model::When| same_variant!(when, When => When: Create Update Either BeforeDelete Delete);
+    match role {
+        ThenRole::FollowUp(when) => declared::Then::FollowUp(step(when), call),
+        ThenRole::Switch(when, effect) => switch(step(when), call, &effect),
+        ThenRole::Read(supplied) => declared::further_read(call.always(&[]), texts(supplied)),
+        ThenRole::Member => declared::member_edit(call),
+    }
+}
+
+fn switch(
+    when: declared::When,
+    call: declared::Operation,
+    switch: &model::Switch,
+) -> declared::Then {
     let pair = |(address, value): (&String, &model::Switched)| {
         let value = match value {
             model::Switched::To(constant) => declared::Switched::To(text(constant)),
@@ -105,7 +112,7 @@ fn switch(switch: &model::Switch) -> declared::Switch {
         (text(address), value)
     };
     let sets = slice(switch.sets.iter().map(pair));
-    declared::switch(switch.then, sets, slice(switch.requirements().map(pair)))
+    declared::switch(when, call, sets, slice(switch.requirements().map(pair)))
 }
 
 fn change(change: &model::Change) -> declared::Change {

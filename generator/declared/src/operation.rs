@@ -47,6 +47,7 @@ pub(crate) fn operation(operation: &model::Operation) -> declared::Operation {
             model::Mask::Body(name) => declared::Mask::Body(text(name)),
         }),
         always: slice(operation.always.iter().map(|name| text(name))),
+        supplies: &[],
         body: match &operation.body {
             model::Body::ByMethod => declared::Body::ByMethod,
             model::Body::Full => declared::Body::Full,

@@ -15,7 +15,7 @@
 //! | Where and how do bodies have it? | `wire`, `wire_form`, `expressions` |
 //! | What does a request consist of? | `operation`, `method`, `parameter`, `placeholders`, `paging` |
 //! | What is the key, and where does each placeholder get its value? | `origin`, `slot` |
-//! | How is an object created, updated and destroyed? | `identity`, `update`, `switch`, `precondition`, `exact_writes`, `safeguards`, `destroy` |
+//! | How is an object created, updated and destroyed? | `identity`, `update`, `role`, `switch`, `precondition`, `exact_writes`, `safeguards`, `destroy` |
 //! | How is it waited for and refreshed? | `waiting`, `refresh` |
 //! | How do Terraform and its registry see a type? | `layout`, `twins`, `state`, `page` |
 //! | Why was something decided, and how surely? | `reasons`, `facts`, `confidence` |
@@ -60,6 +60,7 @@ mod reasons;
 mod refresh;
 mod refused;
 mod reset;
+mod role;
 mod safeguards;
 mod search;
 mod server;
@@ -121,6 +122,7 @@ pub use path_parameter::PathParameter;
 pub use precondition::IfMatch;
 pub use reasons::{NEEDED, Reason, Reasons};
 pub use reset::Reset;
+pub use role::ThenRole;
 pub use search::Search;
 pub use server::{Endpoint, Server, Variable};
 pub use setting::Setting;

@@ -365,3 +365,25 @@ async fn an_old_object_is_kept_only_after_a_201_or_in_another_time_zone() {
         );
     }
 }
+
+#[tokio::test]
+async fn a_further_read_does_not_hide_a_get_or_create() {
+    let mut document = document("put", json!({"note": text()}));
+    let usage = json!({"type": "object", "properties": {"visits": text()}});
+    document["paths"]["/widgets/{id}/usage"] = json!({"get": {
+        "parameters": [{"name": "id", "in": "path", "required": true, "schema": text()}],
+        "responses": {"200": {"description": "", "content": {"application/json": {"schema": usage}}}},
+    }});
+    let mapping = "resources: {widget: {read: ['GET /widgets/{id}', 'GET /widgets/{id}/usage']}}";
+    let mut api = api(&document, mapping, |store, line, body| match line {
+        "POST /widgets" => (200, store.widgets["w1"].clone()),
+        "GET /widgets/w1/usage" => (200, json!({"visits": "9"})),
+        _ => store.respond(line, body),
+    })
+    .await;
+    let theirs = json!({"id": "w1", "name": "a", "note": "theirs"});
+    api.store().widgets.insert("w1".to_owned(), theirs.clone());
+    let outcome = api.try_apply(&json!({"name": "a", "note": "mine"})).await;
+    assert!(outcome.is_err(), "{outcome:?}");
+    assert_eq!(api.store().widgets["w1"], theirs);
+}

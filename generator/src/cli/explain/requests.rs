@@ -288,7 +288,7 @@ impl Step {
 /// The condition of a request that switches a value, since the sample shows each of them.
 fn switch_note(resource: &Resource, switches: &[Switch], operation: &Operation) -> Option<String> {
     let mut requests = resource.binding.then.iter();
-    let index = requests.position(|then| std::ptr::eq(&then.operation, operation))?;
+    let index = requests.position(|then| std::ptr::eq(then.operation(), operation))?;
     let switch = switches.iter().find(|switch| switch.then == index)?;
     let effect = switch.to_string();
     Some(format!("sent only if needed: it {}", harmless(&effect)))

@@ -2,7 +2,7 @@
 
 use super::{
     Change, Consistency, Element, Expressions, Literal, OnConflict, Operation, SoftDelete, Step,
-    Switch, Then, Wait,
+    Then, Wait,
 };
 
 /// How a resource is destroyed.
@@ -55,7 +55,7 @@ pub struct Binding {
     pub other_import_ids: &'static [&'static str],
     /// The attributes of the identity; empty for those of `import_id`.
     pub identity: &'static [&'static str],
-    /// Additional requests that accompany a create, update or delete, in order.
+    /// The follow-ups, switches, further reads and edits of members, in order.
     pub then: &'static [Then],
     /// How the resource is destroyed.
     pub on_destroy: OnDestroy,
@@ -92,8 +92,6 @@ pub struct Binding {
     pub key: &'static str,
     /// The jq expressions and error checks, by their places.
     pub expressions: Expressions,
-    /// The effects of the additional requests that switch a value.
-    pub switches: &'static [Switch],
     /// The operations that read a task, with their queries and headers.
     pub polls: &'static [Operation],
     /// Whether the reads of all objects share one list request.
@@ -144,7 +142,6 @@ impl Binding {
             lock: "",
             key: "",
             expressions: &[],
-            switches: &[],
             polls: &[],
             refreshes_from_list: false,
             keeps_omitted: false,
@@ -231,7 +228,7 @@ impl Binding {
         self
     }
 
-    /// Additional requests that accompany a create, update or delete, in order.
+    /// The follow-ups, switches, further reads and edits of members, in order.
     pub const fn then(mut self, calls: &'static [Then]) -> Self {
         self.then = calls;
         self
@@ -335,12 +332,6 @@ impl Binding {
     #[cfg(feature = "jq")]
     pub const fn expressions(mut self, expressions: Expressions) -> Self {
         self.expressions = expressions;
-        self
-    }
-
-    /// Declares the effects of the additional requests that switch a value.
-    pub const fn switches(mut self, switches: &'static [Switch]) -> Self {
-        self.switches = switches;
         self
     }
 

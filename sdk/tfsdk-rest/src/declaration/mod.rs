@@ -123,7 +123,10 @@ pub use search::{Search, search};
 pub use server::{Server, Variable, server, variable};
 pub use switch::{Switch, Switched, switch};
 pub use tfsdk_conventions::Safeguard;
-pub use then::{Then, When, after_create, after_delete, after_either, after_update, before_delete};
+pub use then::{
+    Then, When, after_create, after_delete, after_either, after_update, before_delete,
+    further_read, member_edit,
+};
 pub use update::{Clear, Mask};
 pub use validator::{
     Validator, at_least, at_least_one_of, at_most, conflicts_with, exactly_one_of, form,

@@ -104,9 +104,10 @@ pub struct Operation {
     pub if_match: Option<IfMatch>,
     /// The name of the idempotency key header; empty for none.
     pub idempotency_key: &'static str,
-    /// Attributes that a partial body includes even if unchanged. For a `GET`, see
-    /// [`Operation::supplies`].
+    /// The attributes that the body has, even if they are unchanged or computed.
     pub always: &'static [&'static str],
+    /// The attributes that it returns, if it is a [`further_read`](super::further_read).
+    pub supplies: &'static [&'static str],
 }
 
 const fn new(method: Method, path: &'static str) -> Operation {
@@ -136,6 +137,7 @@ const fn new(method: Method, path: &'static str) -> Operation {
         if_match: None,
         idempotency_key: "",
         always: &[],
+        supplies: &[],
     }
 }
 
@@ -304,16 +306,6 @@ impl Operation {
 
     /// The body has these attributes, even if they are unchanged or computed.
     pub const fn always(mut self, attributes: &'static [&'static str]) -> Self {
-        self.always = attributes;
-        self
-    }
-
-    /// Makes a [`Then`](super::Then) a further read, which follows every read of the object and returns these
-    /// attributes. It is a `GET`, or a `POST` with a fixed body or none.
-    ///
-    /// The response is merged into the object, or is the property that [`Operation::wraps`] names.
-    /// With `wraps("/members/*")` it is a list, of which all pages are read.
-    pub const fn supplies(mut self, attributes: &'static [&'static str]) -> Self {
         self.always = attributes;
         self
     }

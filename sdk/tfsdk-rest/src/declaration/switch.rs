@@ -1,5 +1,7 @@
 //! The effects of requests that switch a value, as `POST /pumps/{id}/activate` sets `status` to `ACTIVE`.
 
+use super::{Operation, Then, When};
+
 /// The value of an attribute before or after a [`Switch`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
@@ -12,26 +14,29 @@ pub enum Switched {
     Configured,
 }
 
-/// The effect of a [`Then`](super::Then) request, which is sent only if the object lacks a value that it leads to.
+/// A request with a declared effect, which is sent only if the object lacks a value that it leads to.
 #[derive(Clone, Copy, Debug)]
 pub struct Switch {
-    pub(crate) then: usize,
+    pub(crate) when: When,
+    pub(crate) operation: Operation,
     pub(crate) sets: &'static [(&'static str, Switched)],
     pub(crate) requires: &'static [(&'static str, Switched)],
 }
 
-/// The request at the index `then` of the binding `sets` the attributes at these dotted addresses. Before it, each
+/// At the step `when`, `operation` `sets` the attributes at these dotted addresses. Before it, each
 /// attribute in `requires` must have one of the values that are listed for it.
 pub const fn switch(
-    then: usize,
+    when: When,
+    operation: Operation,
     sets: &'static [(&'static str, Switched)],
     requires: &'static [(&'static str, Switched)],
-) -> Switch {
-    Switch {
-        then,
+) -> Then {
+    Then::Switch(Switch {
+        when,
+        operation,
         sets,
         requires,
-    }
+    })
 }
 
 impl Switch {

@@ -1,6 +1,6 @@
-//! Additional requests that accompany a create, an update or a delete.
+//! The requests of a resource besides its main ones, each with its role.
 
-use super::Operation;
+use super::{Operation, Switch};
 
 /// When an additional request is sent.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -17,64 +17,83 @@ pub enum When {
     Delete,
 }
 
-/// An additional request for settings that the main operations do not accept.
+/// A request besides the main create, read, update and delete.
+#[derive(Clone, Copy, Debug)]
+pub enum Then {
+    /// Sends settings that the main operations do not accept, if an attribute in its body is configured (create) or
+    /// changed (update). It is always sent if its body has no attributes, and on every delete.
+    FollowUp(When, Operation),
+    /// Is sent only if the object lacks a value that it leads to.
+    Switch(Switch),
+    /// See [`further_read`].
+    Read(Operation),
+    /// See [`member_edit`].
+    Member(Operation),
+}
+
+impl Then {
+    /// The API operation.
+    pub const fn operation(&self) -> &Operation {
+        match self {
+            Self::FollowUp(_, operation) | Self::Read(operation) | Self::Member(operation) => {
+                operation
+            }
+            Self::Switch(switch) => &switch.operation,
+        }
+    }
+
+    /// Whether it is a follow-up or a switch that may be sent at `step`.
+    pub(crate) fn accompanies(&self, step: When) -> bool {
+        match self {
+            Self::FollowUp(when, _) => when.covers(step),
+            Self::Switch(switch) => switch.when.covers(step),
+            Self::Read(_) | Self::Member(_) => false,
+        }
+    }
+}
+
+/// Follows every read of the object, and returns these attributes.
 ///
-/// It is sent if an attribute in its body is configured (create) or changed (update). It is always
-/// sent if its body has no attributes, and on every delete.
-///
-/// A request whose path parameters, query or fixed body refer to `NAME.added` or `NAME.removed` is
-/// instead sent once for each element that the set `NAME` gains or loses. One that
-/// [supplies](Operation::supplies) attributes follows each read.
+/// The response is merged into the object, or is the property that [`Operation::wraps`] names.
+/// With `wraps("/members/*")` it is a list, of which all pages are read.
+pub const fn further_read(mut operation: Operation, supplies: &'static [&'static str]) -> Then {
+    operation.supplies = supplies;
+    Then::Read(operation)
+}
+
+/// Is sent once for each element that the collection `NAME` gains, changes or loses. Its path parameters, query or fixed
+/// body refer to a scalar as `NAME.added` or `NAME.removed`.
 ///
 /// A list of objects with a key has `NAME.to-add`, `NAME.to-remove` and, for an update, `NAME.to-patch` (the changed
 /// members) or `NAME.to-put` (all members). `NAME.to-remove.id` is one member, which the object then lacks. The
 /// [`Sent`](super::Sent) of a member says which of these requests take it.
-#[derive(Clone, Copy, Debug)]
-pub struct Then {
-    /// When the request is sent.
-    pub when: When,
-    /// The API operation.
-    pub operation: Operation,
+pub const fn member_edit(operation: Operation) -> Then {
+    Then::Member(operation)
 }
 
 /// Follows a create.
 pub const fn after_create(operation: Operation) -> Then {
-    Then {
-        when: When::Create,
-        operation,
-    }
+    Then::FollowUp(When::Create, operation)
 }
 
 /// Follows an update.
 pub const fn after_update(operation: Operation) -> Then {
-    Then {
-        when: When::Update,
-        operation,
-    }
+    Then::FollowUp(When::Update, operation)
 }
 
 /// Follows a create and an update.
 pub const fn after_either(operation: Operation) -> Then {
-    Then {
-        when: When::Either,
-        operation,
-    }
+    Then::FollowUp(When::Either, operation)
 }
 
 /// Precedes a deletion.
 pub const fn before_delete(operation: Operation) -> Then {
-    Then {
-        when: When::BeforeDelete,
-        operation,
-    }
+    Then::FollowUp(When::BeforeDelete, operation)
 }
 
 /// Follows a deletion.
 pub const fn after_delete(operation: Operation) -> Then {
-    Then {
-        when: When::Delete,
-        operation,
-    }
+    Then::FollowUp(When::Delete, operation)
 }
 
 impl When {

@@ -30,7 +30,7 @@ pub(crate) fn is_used(binding: &Binding) -> bool {
     let calls = [&binding.update, &binding.delete];
     let calls = calls.into_iter().flatten();
     calls
-        .chain(binding.then.iter().map(|then| &then.operation))
+        .chain(binding.then.iter().map(|then| then.operation()))
         .any(|call: &Operation| call.if_match.is_some_and(|version| version.is_tag()))
 }
 

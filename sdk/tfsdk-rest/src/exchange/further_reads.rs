@@ -3,26 +3,24 @@
 
 use super::elements::{Elements, Found};
 use super::{Exchange, Reply};
-use crate::declaration::{Operation, Resource, SoftDelete};
+use crate::declaration::{Operation, Resource, SoftDelete, Then};
 use crate::failure::Failure;
 use crate::hooks::Transforms;
 use crate::value::{Misfit, declared, member, pointer, put};
-use crate::wire::request::is_further_read;
 use crate::wire::response::{self, Decoded};
 use tfsdk::value::json::Json;
 use tfsdk::{Step, Value};
 
 /// The attributes that `operation` reads, if it is a further read.
 pub(crate) fn supplied(operation: &Operation) -> &'static [&'static str] {
-    match is_further_read(operation) {
-        true => operation.always,
-        false => &[],
-    }
+    operation.supplies
 }
 
 pub(crate) fn of(resource: &Resource) -> impl Iterator<Item = &'static Operation> + use<> {
-    let operations = resource.binding.then.iter().map(|then| &then.operation);
-    operations.filter(|operation| !supplied(operation).is_empty())
+    resource.binding.then.iter().filter_map(|then| match then {
+        Then::Read(read) => Some(read),
+        _ => None,
+    })
 }
 
 /// What the further reads show about the object.

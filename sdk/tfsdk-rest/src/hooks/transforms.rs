@@ -92,7 +92,7 @@ impl Owner {
                     (Role::Find, binding.find),
                 ];
                 let step = steps.into_iter().find(|(_, own)| own.is_some_and(is));
-                let then = || binding.then.iter().position(|then| is(&then.operation));
+                let then = || binding.then.iter().position(|then| is(then.operation()));
                 step.map(|(role, _)| role)
                     .or_else(|| then().map(Role::Then))
             }

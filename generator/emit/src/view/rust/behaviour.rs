@@ -1,8 +1,10 @@
-//! Prints what a type does beyond sending its requests: its expressions and error checks, its switches, the reads of its
+//! Prints what a type does beyond sending its requests: its expressions and error checks, its further requests, the reads of its
 //! tasks, and how it writes.
 
 use super::expression::{Expression, atom, call, slice, source_code, string, tuple, with_list};
-use crate::model::{Expressions, Fact, Poll, Reason, Resource, Switch, Switched};
+use crate::model::{
+    Expressions, Fact, Poll, Reason, Resource, Switch, Switched, Then, ThenRole, When,
+};
 
 /// The operations of the API that a resource does not use, and that its messages mention.
 #[derive(Clone, Copy, Default)]
@@ -13,8 +15,6 @@ pub struct Unused<'a> {
 
 /// Appends all of that to the `Binding` of `resource`.
 pub fn binding(mut chain: Expression, resource: &Resource, unused: Unused<'_>) -> Expression {
-    let switches = resource.switches().iter().map(switch).collect();
-    chain = with_list(chain, "switches", switches);
     chain = with_polls(chain, &resource.reasons);
     chain = with_expressions(chain, &resource.expressions());
     for (fact, method) in [
@@ -57,7 +57,33 @@ pub fn with_polls(chain: Expression, reasons: &[Reason]) -> Expression {
     )
 }
 
-fn switch(switch: &Switch) -> Expression {
+pub fn further_request((then, role): (&Then, ThenRole<'_>)) -> Expression {
+    let operation = super::operation::operation;
+    match role {
+        ThenRole::FollowUp(when) => {
+            let builder = match when {
+                When::Create => "after_create",
+                When::Update => "after_update",
+                When::Either => "after_either",
+                When::BeforeDelete => "before_delete",
+                When::Delete => "after_delete",
+            };
+            call(builder, [operation(&then.call)])
+        }
+        ThenRole::Switch(when, effect) => switch(when, operation(&then.call), &effect),
+        ThenRole::Read(supplied) => {
+            let mut read = then.call.clone();
+            read.always.clear();
+            call(
+                "further_read",
+                [operation(&read), super::attribute::texts(supplied)],
+            )
+        }
+        ThenRole::Member => call("member_edit", [operation(&then.call)]),
+    }
+}
+
+fn switch(when: When, operation: Expression, switch: &Switch) -> Expression {
     let pair = |(address, value): (&String, &Switched)| {
         let value = match value {
             Switched::To(constant) => call("Switched::To", [string(constant)]),
@@ -68,5 +94,8 @@ fn switch(switch: &Switch) -> Expression {
     };
     let sets = slice(switch.sets.iter().map(pair).collect());
     let requires = slice(switch.requirements().map(pair).collect());
-    call("switch", [atom(switch.then.to_string()), sets, requires])
+    call(
+        "switch",
+        [atom(format!("When::{when:?}")), operation, sets, requires],
+    )
 }

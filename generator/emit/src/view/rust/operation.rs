@@ -109,11 +109,7 @@ pub fn operation(operation: &model::Operation) -> Expression {
     }
     if !operation.always.is_empty() {
         let names = operation.always.iter().map(|name| string(name));
-        let method = match operation.method {
-            model::Method::Get => "supplies",
-            _ => "always",
-        };
-        chain = chain.method(method, [slice(names.collect())]);
+        chain = chain.method("always", [slice(names.collect())]);
     }
     if !operation.gone.is_empty() {
         chain = chain.method("gone", [super::destroy::gone(&operation.gone)]);

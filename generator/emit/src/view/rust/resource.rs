@@ -103,19 +103,8 @@ fn binding(resource: &model::Resource) -> Expression {
             .attributes
             .declared_defaults(&resource.from_provider),
     );
-    if !operations.then.is_empty() {
-        let calls = operations.then.iter().map(|then| {
-            let builder = match then.when {
-                model::When::Create => "after_create",
-                model::When::Update => "after_update",
-                model::When::Either => "after_either",
-                model::When::BeforeDelete => "before_delete",
-                model::When::Delete => "after_delete",
-            };
-            call(builder, [operation::operation(&then.call)])
-        });
-        chain = chain.method("then", [slice(calls.collect())]);
-    }
+    let further = resource.roles().map(behaviour::further_request);
+    chain = with_list(chain, "then", further.collect());
     if let Some(key) = resource.key() {
         chain = chain.method("key", [string(key)]);
     }

@@ -16,7 +16,7 @@ fn operations(declaration: &Provider) -> impl Iterator<Item = &Operation> {
     let resources = declaration.resources.iter().flat_map(|resource| {
         let own = resource.binding;
         let steps = [&own.create, &own.read, &own.update, &own.delete, &own.list];
-        let then = own.then.iter().map(|then| &then.operation);
+        let then = own.then.iter().map(|then| then.operation());
         steps.into_iter().flatten().chain(own.find).chain(then)
     });
     let sources = declaration.data_sources.iter().flat_map(|source| {

@@ -12,6 +12,8 @@ use super::creation::Creation;
 use crate::convergence::settles_after_create;
 use crate::declaration::{Attribute, Form, Kind, Resource, When};
 use crate::resource::identity::likeness::Likeness;
+use crate::resource::members;
+use crate::resource::write::follow_ups::requests_around;
 use crate::value::time::{CreationTime, creation_time, loose_moment, may_name_creation};
 use crate::value::{View, decode_quietly, enum_members, equal, format, is_zero, member};
 use crate::wire::request::{Phase, carries};
@@ -122,10 +124,9 @@ fn with_creation_time<'v>(creation: &Creation<'_>, object: &'v Value) -> Option<
 
 /// Whether a follow-up request sends `attribute`, so that the create may ignore it.
 fn is_sent_after_create(declaration: &'static Resource, attribute: &Attribute) -> bool {
-    let follow_ups = declaration.binding.then.iter();
-    let mut after_create =
-        follow_ups.filter(|follow_up| matches!(follow_up.when, When::Create | When::Either));
-    after_create.any(|follow_up| carries(&follow_up.operation, attribute, Phase::Update))
+    let mut after_create = requests_around(declaration, When::Create);
+    members::has_members(declaration, attribute)
+        || after_create.any(|operation| carries(operation, attribute, Phase::Update))
 }
 
 /// Whether `found` has another string or number than `config`, which someone must have chosen.

@@ -89,14 +89,13 @@ pub(crate) fn without_removed_members(
     rest
 }
 
-/// The first follow-up request with a placeholder for `edit` of `list`, such as `{pools.to-remove.id}`.
+/// The first request with a placeholder for `edit` of `list`, such as `{pools.to-remove.id}`.
 pub(super) fn element_request(
     declaration: &'static Resource,
     list: &Attribute,
     edit: ElementEdit,
 ) -> Option<ElementRequest> {
-    declaration.binding.then.iter().find_map(|follow_up| {
-        let operation = &follow_up.operation;
+    operations::all(declaration).find_map(|operation| {
         let mut addresses = Vec::new();
         for (list_name, placeholder_edit, address) in
             operations::inputs(declaration, operation).filter_map(ElementEdit::parse)

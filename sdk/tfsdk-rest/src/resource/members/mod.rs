@@ -72,7 +72,7 @@ mod slots;
 mod snapshot;
 
 pub(crate) use attempt::MemberWrite;
-pub(crate) use operations::{Edit, edits_members, has_members, is_object_list, scalar_operation};
+pub(crate) use operations::{Edit, has_members, is_object_list, scalar_operation};
 pub(crate) use pending::{PendingMembers, changed_collections, members_after_create};
 
 use super::RestResource;

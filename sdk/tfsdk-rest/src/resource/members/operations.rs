@@ -1,4 +1,4 @@
-//! Finds the operations that add and remove elements among a resource's follow-up requests (`binding.then`). A placeholder
+//! Finds the operations that add and remove the elements of a collection. A placeholder
 //! in a parameter or in the body template shows what an operation does. No IO.
 //!
 //! | Placeholder | The operation |
@@ -7,7 +7,7 @@
 //! | `{pools.to-add}`, `{pools.to-patch}`, `{pools.to-remove}` | adds, updates or removes one object of `pools`: an [`ElementEdit`] |
 
 use super::list;
-use crate::declaration::{Attribute, Body, Kind, Operation, Resource};
+use crate::declaration::{Attribute, Body, Kind, Operation, Resource, Then};
 use crate::resource::write;
 use crate::value::put;
 use tfsdk::Value;
@@ -49,14 +49,16 @@ pub(crate) fn is_object_list(declaration: &'static Resource, attribute: &Attribu
     list::element_request(declaration, attribute, ElementEdit::Add).is_some()
 }
 
-/// Whether `operation` adds, updates or removes one element.
-pub(crate) fn edits_members(declaration: &'static Resource, operation: &Operation) -> bool {
-    let edits_scalar = declaration.attributes.iter().any(|attribute| {
-        performs(declaration, operation, attribute, Edit::Add)
-            || performs(declaration, operation, attribute, Edit::Remove)
-    });
-    edits_scalar
-        || inputs(declaration, operation).any(|address| ElementEdit::parse(address).is_some())
+/// The operations that add, update or remove one element of any collection.
+pub(super) fn all(declaration: &'static Resource) -> impl Iterator<Item = &'static Operation> {
+    declaration
+        .binding
+        .then
+        .iter()
+        .filter_map(|then| match then {
+            Then::Member(operation) => Some(operation),
+            _ => None,
+        })
 }
 
 /// The operation that performs `edit` on a scalar of `attribute`.
@@ -65,9 +67,7 @@ pub(crate) fn scalar_operation(
     attribute: &Attribute,
     edit: Edit,
 ) -> Option<&'static Operation> {
-    let follow_ups = declaration.binding.then.iter();
-    let mut all = follow_ups.map(|then| &then.operation);
-    all.find(|operation| performs(declaration, operation, attribute, edit))
+    all(declaration).find(|operation| performs(declaration, operation, attribute, edit))
 }
 
 /// Whether `operation` has the placeholder for `edit` of `attribute`, such as `{users.added}`.

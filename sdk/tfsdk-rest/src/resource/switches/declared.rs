@@ -1,32 +1,29 @@
-//! Looks up the switches of a resource, and the attributes that they set. A [`Switch`] names its operation by the position
-//! among the follow-up requests (`binding.then`). No IO.
+//! Looks up the switches of a resource, and the attributes that they set. No IO.
 //!
 //! ```text
-//! then[0]: POST /apps/{id}/activate    on create and update    sets status to ACTIVE
+//! POST /apps/{id}/activate    on create and update    sets status to ACTIVE
 //! ```
 //!
 //! This request is a *switch*: it has a declared effect. `status` is a *switched* attribute, in a create and in an update.
 
 use super::route::{Routes, Values};
-use crate::declaration::{Attribute, Binding, Operation, Resource, Switch, When};
+use crate::declaration::{Attribute, Binding, Operation, Resource, Switch, Then, When};
 use crate::resource::{RestResource, write};
 use crate::value::{at, planned_at, put_into};
 use crate::wire::request::Phase;
 use std::collections::BTreeSet;
 use tfsdk::Value;
 
+fn all(binding: &Binding) -> impl Iterator<Item = &'static Switch> + use<> {
+    binding.then.iter().filter_map(|then| match then {
+        Then::Switch(switch) => Some(switch),
+        _ => None,
+    })
+}
+
 /// The switches that may be sent at the lifecycle step `when`.
 pub(super) fn routes(resource: &RestResource, when: When) -> Routes {
-    let requests = resource.declaration.binding.then;
-    let switches = resource
-        .declaration
-        .binding
-        .switches
-        .iter()
-        .filter(|switch| {
-            let request = requests.get(switch.then);
-            request.is_some_and(|request| request.when.covers(when))
-        });
+    let switches = all(resource.declaration.binding).filter(|switch| switch.when.covers(when));
     Routes {
         attributes: resource.declaration.attributes,
         switches: switches.collect(),
@@ -41,20 +38,14 @@ pub(super) fn routes_in(resource: &RestResource, phase: Phase) -> Routes {
     routes(resource, when)
 }
 
-/// The operation of a switch that `routes` has returned, and whose position is therefore valid.
-pub(super) fn operation_of(declaration: &'static Resource, switch: &Switch) -> &'static Operation {
-    &declaration.binding.then[switch.then].operation
-}
-
 /// The index of `operation` in `binding.then`.
 pub(super) fn position_of(declaration: &'static Resource, operation: &Operation) -> Option<usize> {
     let mut requests = declaration.binding.then.iter();
-    requests.position(|then| std::ptr::eq(&then.operation, operation))
+    requests.position(|then| std::ptr::eq(then.operation(), operation))
 }
 
 pub(crate) fn switch_of(resource: &RestResource, operation: &Operation) -> Option<&'static Switch> {
-    let mut switches = resource.declaration.binding.switches.iter();
-    switches.find(|switch| Some(switch.then) == position_of(resource.declaration, operation))
+    all(resource.declaration.binding).find(|switch| std::ptr::eq(&switch.operation, operation))
 }
 
 /// The addresses of the values that a create or an update switches.
@@ -65,8 +56,7 @@ pub(super) fn switched_addresses(resource: &RestResource, phase: Phase) -> BTree
 
 /// The value in `object` of each attribute that a switch sets or requires.
 pub(crate) fn switched_values(binding: &Binding, object: &Value) -> Values {
-    let switches = binding.switches.iter();
-    let named = switches.flat_map(|switch| switch.sets.iter().chain(switch.requires));
+    let named = all(binding).flat_map(|switch| switch.sets.iter().chain(switch.requires));
     let values = named.map(|(address, _)| (*address, planned_at(object, address).clone()));
     values.collect()
 }
@@ -83,7 +73,7 @@ pub(crate) fn belongs_to_switch(
         steps.all(|(step, attribute)| step == attribute.name)
     };
     routes_in(resource, phase).switches.iter().any(|switch| {
-        let operation = operation_of(resource.declaration, switch);
+        let operation = &switch.operation;
         // A switch changes an object that exists, so its request is an update even right after a create.
         switch.addresses().any(overlaps)
             || write::takes(resource.declaration, operation, chain, Phase::Update)

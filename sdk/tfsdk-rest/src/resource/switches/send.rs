@@ -39,20 +39,14 @@ impl Switching<'_> {
     /// the request, and receives the secrets of the response.
     pub(super) async fn send(
         &mut self,
-        switch: &Switch,
+        switch: &'static Switch,
         effects: &Values,
         object: &mut Value,
     ) -> Result<(), Failure> {
         let (resource, exchange) = (self.resource, self.exchange);
         let arguments = self.arguments(switch, effects, object);
         let decision = self.decision_for(switch, &arguments);
-        let write = Write::new(
-            resource,
-            exchange,
-            declared::operation_of(resource.declaration, switch),
-            &arguments,
-            &decision,
-        );
+        let write = Write::new(resource, exchange, &switch.operation, &arguments, &decision);
         let sent = attempts::send_planned(write).await;
         // The switch may have changed the object, so the next write must read it again.
         exchange.pre_read().expire();

@@ -152,7 +152,7 @@ impl<'a> Switching<'a> {
 
     async fn follow(
         &mut self,
-        route: &[&Switch],
+        route: &[&'static Switch],
         goal: &Values,
         object: &mut Value,
     ) -> Result<(), Failure> {

@@ -7,7 +7,7 @@
 //! | was removed from the configuration, and a switch clears it | null |
 //! | is left to the server, or unknown | nothing |
 
-use super::declared::{is_removable, operation_of, position_of, routes_in, switched_addresses};
+use super::declared::{is_removable, position_of, routes_in, switched_addresses};
 use super::route::Values;
 use crate::resource::RestResource;
 use crate::resource::write::FollowUp;
@@ -40,7 +40,7 @@ pub(crate) fn add_switches(
             && (is_change || has_other_requests)
         {
             due.push(FollowUp {
-                operation: operation_of(resource.declaration, switch),
+                operation: &switch.operation,
                 names: Vec::from_iter(is_change.then_some(address)),
             });
         }

@@ -6,7 +6,7 @@ use super::json_patch::commands;
 use super::rewrite::{self, Fillers};
 use super::view::{View, kind};
 use super::{Content, Others, Source, echo, encode, form, mask, multipart, stated, version, whole};
-use crate::declaration::{Body, Method, Operation};
+use crate::declaration::{Body, Operation};
 use crate::failure::Failure;
 use crate::value::{member, pointer};
 use crate::wire::keyed;
@@ -14,12 +14,8 @@ use bytes::Bytes;
 use tfsdk::value::json::Json;
 use tfsdk_conventions::placeholder;
 
-/// Whether a `then` request is a further read, whose `always` lists the attributes that it returns.
 pub(crate) fn is_further_read(operation: &Operation) -> bool {
-    !operation.always.is_empty()
-        && (operation.method == Method::Get
-            || operation.method == Method::Post
-                && matches!(kind(operation), Body::Fixed(_) | Body::None))
+    !operation.supplies.is_empty()
 }
 
 /// Whether the body is a merge patch (RFC 7396): an omitted member stays, and a null one is removed.

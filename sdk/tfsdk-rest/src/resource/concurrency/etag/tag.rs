@@ -31,7 +31,7 @@ pub(crate) async fn renew_etag(
     let has_conditional_follow_up = binding
         .then
         .iter()
-        .any(|then| then.operation.if_match.is_some());
+        .any(|then| then.operation().if_match.is_some());
     if planned_etag.is_some() && !has_conditional_follow_up {
         return Ok(());
     }

@@ -21,8 +21,7 @@ pub(crate) use around_delete::{after_delete, before_delete};
 pub(crate) use send::{send_follow_ups, take_secrets};
 
 use crate::declaration::{Operation, Resource, When};
-use crate::exchange::further_reads;
-use crate::resource::{RestResource, members, switches};
+use crate::resource::{RestResource, switches};
 use crate::value::{at, put};
 use crate::wire;
 use tfsdk::Value;
@@ -34,18 +33,14 @@ pub(crate) struct FollowUp {
     pub names: Vec<&'static str>,
 }
 
-/// The follow-ups and switches for `when`. The mapping's `then` also lists further reads, such as `GET
-/// /pets/{id}/owner`, and the requests that add or remove one of the `members`. Those are left out.
+/// The follow-ups and switches for `when`.
 pub(crate) fn requests_around(
     declaration: &'static Resource,
     when: When,
 ) -> impl Iterator<Item = &'static Operation> {
     let declared = declaration.binding.then.iter();
-    let due = declared.filter(move |then| then.when.covers(when));
-    due.map(|then| &then.operation).filter(move |operation| {
-        let is_further_read = !further_reads::supplied(operation).is_empty();
-        !is_further_read && !members::edits_members(declaration, operation)
-    })
+    let due = declared.filter(move |then| then.accompanies(when));
+    due.map(|then| then.operation())
 }
 
 /// The follow-ups for `when`, without the switches.
