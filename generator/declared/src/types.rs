@@ -27,7 +27,8 @@ pub(crate) fn data_source(
     source: &model::DataSource,
     objects: &mut Objects,
 ) -> declared::DataSource {
-    let search = source.search.as_ref();
+    let distinct = source.with_distinct_parameters();
+    let search = distinct.search.as_ref();
     declared::DataSource {
         type_name,
         lookup: match &source.lookup {
@@ -36,8 +37,8 @@ pub(crate) fn data_source(
         },
         attributes: objects.shared(&source.attributes),
         arguments: objects.attributes(&source.arguments),
-        read: operation(&source.read),
-        path_parameters: path_parameters(once(&source.read).chain(search.map(|own| &own.list))),
+        read: operation(&distinct.read),
+        path_parameters: path_parameters(once(&distinct.read).chain(search.map(|own| &own.list))),
         from_provider: pairs(&source.arguments.declared_defaults(&source.from_provider)),
         search: search.map(|own| leak(declared::search(operation(&own.list), texts(&own.by)))),
         soft_delete: source.soft_delete.as_ref().map(soft_delete),
@@ -73,13 +74,14 @@ pub(crate) fn ephemeral(
     one: &model::Ephemeral,
     objects: &mut Objects,
 ) -> declared::Ephemeral {
+    let calls = one.with_distinct_parameters();
     declared::Ephemeral {
         type_name,
         attributes: objects.shared(&one.attributes),
-        open: operation(&one.open),
-        renew: one.renew.as_ref().map(operation),
-        close: one.close.as_ref().map(operation),
-        path_parameters: path_parameters(once(&one.open).chain(&one.renew).chain(&one.close)),
+        open: operation(&calls.open),
+        renew: calls.renew.as_ref().map(operation),
+        close: calls.close.as_ref().map(operation),
+        path_parameters: path_parameters(once(&calls.open).chain(&calls.renew).chain(&calls.close)),
         from_provider: pairs(&one.attributes.declared_defaults(&one.from_provider)),
         expressions: pairs(&one.expressions()),
         expires: one.expires.as_ref().map(|expires| match expires {

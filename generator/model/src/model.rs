@@ -14,7 +14,7 @@
 //! | What does changing or removing it do? | `change`, `reset` |
 //! | Where and how do bodies have it? | `wire`, `wire_form`, `expressions` |
 //! | What does a request consist of? | `operation`, `method`, `parameter`, `placeholders`, `paging` |
-//! | What is the key, and where does each placeholder get its value? | `origin`, `slot` |
+//! | What is the key, and where does each placeholder get its value? | `origin`, `slot`, `distinct_parameters` |
 //! | How is an object created, updated and destroyed? | `identity`, `update`, `role`, `switch`, `precondition`, `exact_writes`, `safeguards`, `destroy` |
 //! | How is it waited for and refreshed? | `waiting`, `refresh` |
 //! | How do Terraform and its registry see a type? | `layout`, `twins`, `state`, `page` |
@@ -34,6 +34,7 @@ mod constraint;
 mod custom;
 mod data_source;
 mod destroy;
+mod distinct_parameters;
 mod element;
 mod exact_writes;
 mod expressions;

@@ -1,5 +1,6 @@
 //! The mapping language is regular: one grammar for paths and one for requests, wire forms, and no line without effect.
 
+mod addresses;
 mod binding;
 mod children;
 mod constants;

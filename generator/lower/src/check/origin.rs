@@ -5,9 +5,10 @@
 //! | --- | --- |
 //! | `POST /makers/{makerId}/notify` | It gets the crate's `id`, unless the mapping writes `/makers/{id}/notify` |
 //! | The create `POST /crates/{name}` | It gets an `id` that the server assigns, which does not exist yet |
+//! | A wait at `/yards/{id}/jobs/{job_id}`, for crates in `/yards/{yard_id}` | Always: `{id}` is the crate, in the place of the yard |
 
 use super::findings::Findings;
-use crate::model::{Operation, Origin, Presence, Resource, Slot, Unexplained};
+use crate::model::{Operation, Origin, Presence, Resource, Sign, Slot, Unexplained};
 
 pub(super) fn check(name: &str, resource: &Resource, findings: &mut Findings) {
     // A stored model must keep opening, so that it can serve as the lock of a corrected one.
@@ -30,6 +31,38 @@ pub(super) fn check(name: &str, resource: &Resource, findings: &mut Findings) {
         }
     }
     check_key_in_create(name, resource, findings);
+    for wait in &resource.waiting.waits {
+        if let Sign::Path(url) = &wait.sign {
+            check_wait(name, resource, url, findings);
+        }
+    }
+}
+
+/// A wait's placeholder is an attribute or a property of the response. In the place of a parent, it must not be another
+/// part of the object's address.
+fn check_wait(name: &str, resource: &Resource, url: &str, findings: &mut Findings) {
+    let Some(item) = resource.item() else { return };
+    let of_item = Slot::all(&item.path);
+    let mut parents = Slot::all(url);
+    // The last one identifies the task.
+    parents.pop();
+    for slot in parents {
+        let in_place = of_item.iter().find(|own| own.prefix == slot.prefix);
+        let Some(meant) = in_place.and_then(|own| item.path_parameters.get(&own.name)) else {
+            continue;
+        };
+        let is_in_address = item.path_parameters.values().any(|one| *one == slot.name);
+        if is_in_address && *meant != slot.name {
+            let written = format!("{{{}}}", slot.name);
+            let what = format!(
+                "the wait at `{url}` would send `{}` in the place of `{meant}`",
+                slot.name
+            );
+            let line = url.replacen(&written, &format!("{{{meant}}}"), 1);
+            let fix = format!("write its `url` as `{line}`");
+            return findings.add_with_fix(name, "wait", &what, Some(&fix));
+        }
+    }
 }
 
 /// Whether the mapping names `call` with a placeholder of its own in place of the parameter.

@@ -76,6 +76,7 @@ fn declaration(
     arguments: Expression,
     hooked: Option<&str>,
 ) -> Expression {
+    let data_source = &data_source.with_distinct_parameters();
     let read = operation::operation(&data_source.read);
     let type_name = string(type_name);
     let chain = match &data_source.lookup {

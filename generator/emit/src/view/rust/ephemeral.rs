@@ -30,6 +30,7 @@ pub fn ephemeral(
 }
 
 fn declaration(type_name: &str, one: &model::Ephemeral) -> Expression {
+    let one = &one.with_distinct_parameters();
     let open = operation::operation(&one.open);
     let mut chain = call(
         "Ephemeral::new",

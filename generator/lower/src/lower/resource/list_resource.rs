@@ -90,7 +90,7 @@ pub fn bind(
     } = binder;
     let own_list = entry.and_then(|entry| entry.list.as_ref());
     let (pointer, element) = list_response::elements(api, list, own_list)?;
-    let mut bound = parents(api, &list.path, resource)?;
+    let mut bound = parents(api, (list, own_list), resource)?;
     if entry.is_some() {
         list_scope::rebind(&mut bound, &resource.attributes);
     }
@@ -197,8 +197,13 @@ pub fn set_search_body(
 }
 
 /// Binds each path parameter of the list to the attribute of the parent that it means, in the resource's own path or in
-/// that of its create, or else to the argument of its name.
-fn parents(api: &Api, path: &str, resource: &Resource) -> Option<BTreeMap<String, String>> {
+/// that of its create, or else to the argument of its name. The mapping's placeholders take precedence.
+fn parents(
+    api: &Api,
+    (list, entry): (&openapi::Operation, Option<&OperationMapping>),
+    resource: &Resource,
+) -> Option<BTreeMap<String, String>> {
+    let (path, stated) = (list.path.as_str(), stated_path::bound(entry, list));
     let (item, create) = (resource_path(resource)?, &resource.operations.create);
     let key = Slot::all(&item.path)
         .pop()
@@ -213,31 +218,33 @@ fn parents(api: &Api, path: &str, resource: &Resource) -> Option<BTreeMap<String
         key.is_none_or(|key| stated_path::lists_by_key(slot, key))
             .then(|| name.clone())
     };
-    // In the object's own collection, `/boats/{location}`, a parameter that names no other object is a parent's.
-    let by_position = |position: usize, slot: &Slot| {
+    // If the mapping names `/boats/{location}` as the list of `/piers/{pier}/boats`, only the pier is left to select it.
+    let only_parent = |slot: &Slot| {
+        let is_named = decided::in_operation(entry, &[OperationKey::Call]);
         let is_own = key.as_ref()?.noun == slot.noun && !slot.names_object();
-        let parents = infer::parameters(&item.path);
-        let parent = parents.split_last()?.1.get(position).filter(|_| is_own)?;
-        item.path_parameters.get(parent).cloned()
+        match (
+            &infer::parameters(&item.path)[..],
+            &infer::parameters(path)[..],
+        ) {
+            ([parent, _], [_]) if is_named && is_own => item.path_parameters.get(parent).cloned(),
+            _ => None,
+        }
     };
-    let bound = Slot::all(path)
-        .into_iter()
-        .enumerate()
-        .map(|(position, slot)| {
-            let in_create = in_path_of(create, &slot);
-            let name = in_create
-                .clone()
-                .filter(|_| create.path == path)
-                .or_else(|| in_path_of(item, &slot))
-                .or(in_create)
-                .or_else(|| by_position(position, &slot))
-                .or_else(|| slot.namesake())?;
-            resource
-                .attributes
-                .find(&name)
-                .filter(|attribute| is_visible_scalar(attribute))?;
-            Some((slot.name, name))
-        });
+    let exists = |name: &String| resource.attributes.find(name).is_some();
+    let bound = Slot::all(path).into_iter().map(|slot| {
+        let in_create = in_path_of(create, &slot);
+        let name = (stated.get(&slot.name).cloned().filter(exists))
+            .or_else(|| in_create.clone().filter(|_| create.path == path))
+            .or_else(|| in_path_of(item, &slot))
+            .or(in_create)
+            .or_else(|| slot.namesake().filter(exists))
+            .or_else(|| only_parent(&slot))?;
+        resource
+            .attributes
+            .find(&name)
+            .filter(|attribute| is_visible_scalar(attribute))?;
+        Some((slot.name, name))
+    });
     bound.collect()
 }
 

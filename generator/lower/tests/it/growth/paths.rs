@@ -234,3 +234,14 @@ fn a_list_below_its_own_collection_gets_the_parent() {
     let request = Request::new("list", "GET /boats/{location}");
     assert_eq!(request.attribute(None, None).as_deref(), Ok("pier"));
 }
+
+#[test]
+fn a_list_takes_a_written_placeholder_or_a_namesake_before_the_parent() {
+    let namesake = Request::new("list", "GET /boats/{serial}");
+    assert_eq!(namesake.attribute(None, None).as_deref(), Ok("serial"));
+    let of_maker = Request::new("list", "GET /makers/{makerId}/boats");
+    assert_eq!(
+        of_maker.attribute(Some("name"), None).as_deref(),
+        Ok("name")
+    );
+}

@@ -106,10 +106,15 @@ impl<'a> Finder<'a> {
         applies: impl Fn(&Wait) -> bool,
     ) -> Vec<Task> {
         let waits = self.declared.iter().enumerate();
+        let object = Object {
+            item,
+            known,
+            has_whole_response: self.is_whole(),
+        };
         let mut tasks = Vec::new();
         for (index, wait) in waits.filter(|(_, wait)| applies(wait)) {
             let header = |name: &str| self.accepted.response.header(name);
-            for url in task_urls(wait, header, self.body.as_ref(), Object { item, known }) {
+            for url in task_urls(wait, header, self.body.as_ref(), object) {
                 let readings = match wait.sign {
                     // A value such as `operations/9` may stand for several segments.
                     Sign::Path(_) => unique([url.clone(), url.replace("%2F", "/")]),
@@ -209,13 +214,17 @@ impl<'a> Finder<'a> {
         (response.status == 202 || !is_ambiguous(wait)).then(|| self.readings(url))
     }
 
+    fn is_whole(&self) -> bool {
+        let response = &self.accepted.response;
+        let is_broken = self.body.is_none() && response.body.trim_ascii().starts_with(b"{");
+        response.cut_off.is_none() && !is_broken
+    }
+
     /// Whether the response should have had a task of a wait for which `applies` holds, if none was found. A body that has
     /// not arrived whole may have had one.
     pub(crate) fn has_lost_task(&self, applies: impl Fn(&Wait) -> bool) -> bool {
-        let response = &self.accepted.response;
-        let is_broken = self.body.is_none() && response.body.trim_ascii().starts_with(b"{");
         let is_in_body = |wait: &Wait| matches!(wait.sign, Sign::Answer(_) | Sign::Path(_));
-        (response.cut_off.is_some() || is_broken)
+        !self.is_whole()
             && self
                 .declared
                 .iter()

@@ -1,12 +1,12 @@
 //! Takes the URLs of a declared wait's tasks from the response to a write. No IO.
 //!
-//! The value that identifies a task comes only from that response. The object's state fills the other parameters:
+//! Each placeholder of a template has an `Origin`. For an object at `/projects/{project_id}/drinks/{id}`:
 //!
-//! | Template | The state may fill |
+//! | Template | Origin |
 //! | --- | --- |
-//! | `/projects/{project_id}/jobs/{id}` | `project_id` |
-//! | `/drinks/{id}/progress`, for an object at `/drinks/{id}` | `id` |
-//! | `/status/{id}`, `/rollouts/{name}` | Either, since such a URL describes the object |
+//! | `/projects/{project_id}/jobs/{id}` | The object for `project_id`, and the task for `id` |
+//! | `/drinks/{id}/progress` | The object |
+//! | `/status/{id}`, `/rollouts/{name}` | Either, since such a URL may describe the object |
 
 use super::verdict::at;
 use crate::declaration::{Sign, Wait};
@@ -22,6 +22,19 @@ use tfsdk_conventions::{Template, fold};
 pub(super) struct Object<'a> {
     pub item: &'a str,
     pub known: &'a Value,
+    /// Whether the response has arrived whole. Only then does it show that it names no task.
+    pub has_whole_response: bool,
+}
+
+/// Where a placeholder takes its value from.
+#[derive(Clone, Copy)]
+enum Origin {
+    /// The state. The response supplies only an id that a create has yet to learn.
+    Object,
+    /// Only the response.
+    Task,
+    /// The response, or else the state.
+    Either,
 }
 
 /// The URLs that `wait` gives; none if the response is final. A template gives one for each value of its parameters.
@@ -54,10 +67,13 @@ fn filled(template: &str, response: Option<&Json>, object: Object<'_>) -> Vec<St
     let mut paths = vec![String::new()];
     let mut rest = template;
     while let Some((before, parameter, after)) = Template::new(rest).split_first() {
-        let mut values = texts(response, parameter);
-        if values.is_empty() && !identifies_task((before, parameter, after), object.item) {
-            values.extend(look_up(object.known, parameter).and_then(argument));
-        }
+        let returned = texts(response, parameter);
+        let own = Vec::from_iter(look_up(object.known, parameter).and_then(argument));
+        let values = match origin((before, parameter, after), object) {
+            Origin::Object if !own.is_empty() => own,
+            Origin::Either if returned.is_empty() => own,
+            _ => returned,
+        };
         // Several parameters with `*` refer to the same elements; a single value applies to each.
         let count = paths.len().max(values.len());
         let pairs = paths.iter().cycle().zip(values.iter().cycle()).take(count);
@@ -69,21 +85,28 @@ fn filled(template: &str, response: Option<&Json>, object: Object<'_>) -> Vec<St
     Vec::from_iter(paths.into_iter().map(|path| format!(".{path}{rest}")))
 }
 
-fn identifies_task((before, parameter, after): (&str, &str, &str), item: &str) -> bool {
-    let collection = before
-        .trim_end_matches('/')
-        .rsplit('/')
-        .next()
-        .unwrap_or_default();
-    if path::segments(item).any(|own| own == collection) {
-        return false;
+fn origin((before, parameter, after): (&str, &str, &str), object: Object<'_>) -> Origin {
+    let collection = before.trim_end_matches('/').rsplit('/').next();
+    let collection = collection.unwrap_or_default();
+    let is_id = fold(parameter).ends_with("id");
+    if path::segments(object.item).any(|own| own == collection) {
+        // A response may respell a name, and what follows a version, as in `/v1/{id}/status`, may be anything.
+        let is_version = collection.contains(|sign: char| sign.is_ascii_digit());
+        return match is_id && after.starts_with('/') && !is_version {
+            true => Origin::Object,
+            false => Origin::Either,
+        };
     }
     let (collection, parameter) = (fold(collection), fold(parameter));
     let is_named = TASK_NOUNS
         .iter()
         .any(|noun| collection.contains(noun) || parameter.starts_with(noun));
-    let is_last_id = parameter.ends_with("id") && !after.contains('{');
-    is_named || is_last_id && !collection.contains("stat")
+    let is_last = !after.contains('{');
+    let may_be_of_task = is_id && !collection.contains("stat") || !object.has_whole_response;
+    match is_named || is_last && may_be_of_task {
+        true => Origin::Task,
+        false => Origin::Either,
+    }
 }
 
 /// Whether `body` has the object's value for the last parameter of `template`, and for another attribute.
@@ -120,6 +143,7 @@ mod tests {
             Object {
                 item: "/drinks/{id}",
                 known,
+                has_whole_response: json.is_some() || body.is_empty(),
             },
         )
     }
@@ -143,6 +167,21 @@ mod tests {
         let wait = operation_at("/tasks/{id}").result("target.id");
         assert_eq!(of(&wait, r#"{"id": 7, "name": "tea"}"#), [""; 0]);
         assert_eq!(of(&wait, r#"{"id": 7, "state": "queued"}"#), ["./tasks/7"]);
+    }
+
+    #[test]
+    fn a_task_never_identifies_the_object() {
+        let wait = operation_at("/drinks/{id}/progress");
+        let task = r#"{"id": 99, "state": "queued"}"#;
+        assert_eq!(of(&wait, task), ["./drinks/7/progress"]);
+    }
+
+    #[test]
+    fn the_state_does_not_stand_in_for_a_broken_response() {
+        let broken = r#"{"name": "rollo"#;
+        assert_eq!(of(&operation_at("/rollouts/{name}"), broken), [""; 0]);
+        let own = operation_at("/drinks/{id}/progress");
+        assert_eq!(of(&own, broken), ["./drinks/7/progress"]);
     }
 
     #[test]

@@ -13,7 +13,7 @@ use tfsdk::Value;
 use tfsdk::value::json::Json;
 use tfsdk_conventions::placeholder::Side;
 
-/// The attribute for a path parameter: the declared one, or the one with that name in Terraform or in the API.
+/// The attribute for a path parameter: the declared one. A declaration omits those that are named like their parameters.
 pub(crate) fn parameter_attribute(
     parameter: &str,
     attributes: &'static [Attribute],
@@ -23,10 +23,7 @@ pub(crate) fn parameter_attribute(
         return Some(attribute);
     }
     let named = attributes.iter().find(|a| a.name == parameter);
-    let wired = attributes
-        .iter()
-        .find(|a| a.wire.in_response() == parameter);
-    named.or(wired).map(|attribute| attribute.name)
+    named.map(|attribute| attribute.name)
 }
 
 /// The arguments, with a member for each parameter of `operation` that has one side of a change, as `name.old-value`.
