@@ -18,6 +18,7 @@ mod references;
 mod repeated_writes;
 mod requests;
 mod schemas;
+mod seams;
 mod secrets;
 mod switches;
 mod wire_forms;

@@ -3,6 +3,7 @@
 
 use super::findings::{Findings, type_words};
 use super::placeholder_path::{Unresolved, selected};
+use crate::mapping::OperationMapping;
 use crate::model::{Argument, AttributeMap, Body, Kind, Operation, set_of_element};
 use tfsdk_conventions::Template;
 use tfsdk_conventions::placeholder::{self, ElementEdit};
@@ -61,6 +62,7 @@ pub(super) fn check(
         Body::Only(names) => {
             for name in names {
                 require_attribute((owner, key), &call, name, attributes, findings);
+                require_top_level((owner, key), &call, name, findings);
             }
         }
         Body::Fixed(text) => {
@@ -105,6 +107,21 @@ pub(super) fn check(
             key,
             &format!("`{pointer}` of `{call}` is not a JSON pointer"),
         );
+    }
+}
+
+/// The runtime sends the listed attributes whole, so it would never send a nested one.
+fn require_top_level((owner, key): (&str, &str), call: &str, name: &str, findings: &mut Findings) {
+    let Some((outer, _)) = name.split_once('.').filter(|_| findings.file.is_none()) else {
+        return;
+    };
+    let lists_it = |entry: &OperationMapping| matches!(&entry.body, Some(Body::Only(names)) if names.iter().any(|one| one == name));
+    if findings.mapping().calls().any(lists_it) {
+        let what = format!(
+            "the `body` of `{call}` lists `{name}`, but a list takes only top-level attributes"
+        );
+        let fix = format!("list `{outer}`, or write a template with `\"{{{name}}}\"`");
+        findings.add_with_fix(owner, key, &what, Some(&fix));
     }
 }
 

@@ -19,7 +19,7 @@ use crate::lower::overrides::{renaming, secrets::keep_secret};
 use crate::lower::resource::list_resource;
 use crate::lower::schema::description;
 use crate::lower::suspicion;
-use crate::mapping::Lookups;
+use crate::mapping::{Lookups, ResourceMapping};
 use crate::model::{
     self, Attribute, AttributeMap, DataSource, Kind, Lookup, PlanRule, Presence, Provider, Reason,
     Resource, Returned, Sent,
@@ -48,13 +48,20 @@ pub fn add(
     let Some((pointer, element)) = listed else {
         return add_as_object(context, index, name, provider, sink);
     };
-    let (mut tree, omitted) = elements(subject, &name, &element, resource, sink);
+    let (mut tree, omitted, completed) = elements(subject, &name, &element, resource, sink);
+    let with_rules = subject.with_entry(completed.as_ref().or(subject.entry));
     tree::record_dropped(provider, &type_name, &omitted);
     tree::record_dropped(provider, &type_name, &tree.take_dropped());
     tree.prune(sink)?;
-    let (mut read, mut arguments, reasons) = list_request(subject, list, pointer, sink)?;
-    required_body::send(subject, (list, own_list), &mut read, &mut arguments, sink);
-    filters::add_stated(subject, &mut read, &mut arguments);
+    let (mut read, mut arguments, reasons) = list_request(with_rules, list, pointer, sink)?;
+    required_body::send(
+        with_rules,
+        (list, own_list),
+        &mut read,
+        &mut arguments,
+        sink,
+    );
+    filters::add_stated(with_rules, &mut read, &mut arguments);
     if tree.attributes.is_empty() {
         return Err("the schema of its elements declares no properties".to_owned());
     }
@@ -77,6 +84,9 @@ pub fn add(
         soft_delete: None,
         reasons,
     };
+    context
+        .rules
+        .hide_arguments(&[&proposal.name, &name], with_rules.entry, &mut source);
     suspicion::hide_in_data_source(subject, &name, &mut source, resource);
     context.share(&mut source.attributes);
     provider.data_sources.entry(type_name).or_insert(source);
@@ -143,14 +153,15 @@ fn add_as_object(
     singular::add(subject, list, provider, sink)
 }
 
-/// The attributes of one element, with the overrides of its resource, and why some are omitted.
+/// The attributes of one element, with the overrides of its resource, why some are omitted, and the entry with
+/// what rules add for the arguments.
 fn elements(
     subject: Subject<'_>,
     name: &str,
     element: &Position,
     resource: Option<&Resource>,
     sink: &mut Sink,
-) -> (AttributeTree, Vec<Reason>) {
+) -> (AttributeTree, Vec<Reason>, Option<ResourceMapping>) {
     let (context, proposal, entry) = (subject.context, subject.proposal, subject.entry);
     let schema = infer::flat(context.api, element);
     let shapes = Shapes::read_only(schema.clone());
@@ -190,6 +201,7 @@ fn elements(
     }
     let named = settings.named(&attributes);
     let omitted = noise::leave_out(&mut attributes, &|address| named.contains(address));
+    let completed = settings.completed(&attributes);
     settings.apply(&mut attributes, sink);
     if let Some(resource) = resource {
         keep_secret(&mut attributes, &resource.attributes);
@@ -197,7 +209,7 @@ fn elements(
     for (name, alias) in &aliases {
         rename(&mut attributes, alias, name);
     }
-    (AttributeTree { attributes, scope }, omitted)
+    (AttributeTree { attributes, scope }, omitted, completed)
 }
 
 /// The list operation with its pagination, the arguments for its parameters, and the reasons.

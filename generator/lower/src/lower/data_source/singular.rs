@@ -56,6 +56,8 @@ pub fn add(
     let named = settings.named(&tree.attributes);
     let omitted = noise::leave_out(&mut tree.attributes, &|address| named.contains(address));
     tree::record_dropped(provider, &type_name, &omitted);
+    let completed = settings.completed(&tree.attributes);
+    let with_rules = subject.with_entry(completed.as_ref().or(entry));
     settings.apply(&mut tree.attributes, sink);
     tree::record_dropped(provider, &type_name, &tree.take_dropped());
     tree.prune(sink)?;
@@ -69,7 +71,7 @@ pub fn add(
     if attributes.is_empty() && entries.is_none() {
         return Err("its response schema declares no properties".to_owned());
     }
-    let (mut call, arguments) = read_request(subject, read, &mut attributes, sink)?;
+    let (mut call, arguments) = read_request(with_rules, read, &mut attributes, sink)?;
     call.unwraps = unwraps;
     if let Some(entries) = entries {
         add_entries(entries, noun, &mut attributes)?;
@@ -89,6 +91,9 @@ pub fn add(
         soft_delete: None,
         reasons: proposal.reasons.clone(),
     };
+    context
+        .rules
+        .hide_arguments(&[name], with_rules.entry, &mut source);
     suspicion::hide_in_data_source(subject, name, &mut source, None);
     context.share(&mut source.attributes);
     provider.data_sources.insert(type_name, source);

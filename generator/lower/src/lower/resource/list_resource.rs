@@ -114,7 +114,7 @@ pub fn bind(
         };
         let name = match header_of_read.and_then(Argument::attribute) {
             Some(filling) if naming::fold(filling) == naming::fold(&name) => filling,
-            _ => renaming::renamed(entry, &name),
+            _ => renamed(resource, &name, noun).unwrap_or(renaming::renamed(entry, &name)),
         };
         let attribute = resource.attributes.get(name);
         let filters = wanted.location == Location::Query && attribute.is_some_and(is_plain);
@@ -153,6 +153,15 @@ pub fn bind(
     };
     identity.map(is_listed).collect::<Option<Vec<()>>>()?;
     Some(Listing { call, element })
+}
+
+/// The new name that a rule or an entry has given the attribute `former`.
+fn renamed<'a>(resource: &'a Resource, former: &str, noun: &str) -> Option<&'a str> {
+    let (name, _) = resource.attributes.iter().find(|(_, one)| {
+        decided::has_key(one, "rename")
+            && naming::root_property(&one.wire, noun).is_ok_and(|own| own.name == former)
+    })?;
+    Some(name)
 }
 
 /// Adds the list to a resource whose ids are in the list's elements. Nested ids count only for `refresh: list`.

@@ -42,6 +42,7 @@ pub fn keys<'r>(
 ) -> Vec<&'r str> {
     let owner = target.owner;
     let is_like_entry = owner == Owner::Resource && is_exact(rule);
+    let hides_like_entry = owner == Owner::DataSource && is_exact(rule) && rule.settings.hide;
     let converts = converts_like_entry(rule) && owner != Owner::Call;
     let rule = &rule.settings;
     let is_tracked = target.is_followed && target.around == Around::Object;
@@ -57,6 +58,7 @@ pub fn keys<'r>(
         {
             true
         }
+        "const" | "hide" if hides_like_entry => true,
         "from" | "to" if has_form && !wire_form::fits(attribute) => false,
         "to" if has_form && !is_input => false,
         "from" | "to" | "type" if rule.has_expression() && owner == Owner::Call => false,

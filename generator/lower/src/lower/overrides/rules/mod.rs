@@ -4,6 +4,7 @@
 //! They are applied to finished attributes, which are copied on write, so an object that several resources share
 //! changes only where a rule matches.
 
+mod arguments;
 mod condition;
 mod corrections;
 mod fit;

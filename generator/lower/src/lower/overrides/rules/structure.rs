@@ -28,6 +28,11 @@ fn concerns_the_update(entry: &AttributeMapping) -> bool {
     entry.replace == Some(false) || entry.clear.is_some() || entry.to.is_some()
 }
 
+/// Whether a data source's argument of the same name follows the keys.
+fn concerns_the_arguments(entry: &AttributeMapping) -> bool {
+    entry.rename.is_some() || entry.sensitive.is_some()
+}
+
 impl Settings<'_> {
     /// Returns `scope` with the rules' `from`, `to`, `read`, `variants` and `max_depth`. To match their patterns, the
     /// attributes are first lowered without these keys.
@@ -79,10 +84,14 @@ impl Settings<'_> {
         }
     }
 
-    /// The resource's entry with what rules add for the later passes; `None` if they add nothing.
+    /// The type's entry with what rules add for the later passes; `None` if they add nothing.
     pub fn completed(&self, attributes: &AttributeMap) -> Option<ResourceMapping> {
-        let is_needed =
-            |keys: &AttributeMapping| concerns_the_resource(keys) || concerns_the_update(keys);
+        let is_needed = |keys: &AttributeMapping| match self.owner {
+            Owner::DataSource => concerns_the_arguments(keys),
+            Owner::Resource | Owner::Call => {
+                concerns_the_resource(keys) || concerns_the_update(keys)
+            }
+        };
         let mut rules = self.rules.iter().map(|one| one.rule);
         let first = rules.find(|rule| is_needed(&rule.settings))?;
         let empty = || ResourceMapping::at(&first.position);
