@@ -32,9 +32,7 @@ use tfsdk::resource::ResourceType;
 use twins::WithTwinsType;
 
 /// The type of `resource`, in the wrappers that it needs.
-pub(crate) fn resource_type(
-    resource: &'static Resource,
-    ) -> Box<dyn ResourceType<Client>> {
+pub(crate) fn resource_type(resource: &'static Resource) -> Box<dyn ResourceType<Client>> {
     let build = |resource: &'static Resource| {
         let plain = RestResourceType::new(resource);
         let laid_out: Box<dyn ResourceType<Client>> = match resource.layout {
