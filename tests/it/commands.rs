@@ -18,6 +18,7 @@ mod install;
 mod install_consent;
 mod install_history;
 mod install_teams;
+mod large_documents;
 mod likely_secrets;
 mod lock_handover;
 mod manual;

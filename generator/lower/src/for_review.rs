@@ -55,10 +55,7 @@ pub fn lower_amended(
     mapping.resources.extend(added.resources);
     mapping.rules.extend(added.rules);
     mapping.parameters.extend(added.parameters);
-    let only = Some(lower::Part {
-        names: Some(names),
-        proposed: &analysis.proposed,
-    });
+    let only = Some(lower::Part::resources(names, &analysis.proposed));
     let ((model, _), warned) = lower_warned(only, &analysis.api, &mapping, &analysis.inputs, sink);
     (model, warned)
 }

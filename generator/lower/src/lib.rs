@@ -14,6 +14,7 @@
 //! | What has changed since the previous model? | `evolve`, `compare` |
 //! | How is a stored model read? | `replay` |
 //! | What do `gen explain`, `gen coverage` and `gen review` get? | `report`, `for_review` |
+//! | How does a command about one resource spare the others? | `focus` |
 //! | Which diagnostics has the mapping dismissed? | `warned` |
 
 mod audit;
@@ -21,6 +22,7 @@ pub mod check;
 mod compare;
 pub mod evolve;
 mod fit;
+mod focus;
 #[doc(hidden)]
 pub mod for_review;
 pub mod infer;
@@ -32,6 +34,7 @@ pub mod replay;
 pub mod report;
 mod warned;
 
+pub use focus::Focus;
 pub use inputs::{Inputs, load};
 pub use old_types::OldTypes;
 
@@ -39,6 +42,7 @@ use diagnostic::{Sink, Stopped};
 use gen_input::{mapping, openapi};
 use gen_model::{diagnostic, model, naming, source};
 use source::Sources;
+use std::rc::Rc;
 
 /// Builds the provider's model from the input files.
 ///
@@ -165,22 +169,29 @@ pub fn analyse_draft(
     analyse_about(sources, inputs, None, sink)
 }
 
-/// Like [`analyse_draft`], for a command that names its `subjects`. It does not look for keys without effect in others.
+/// Like [`analyse_draft`], for a command with a `focus`. It does not look for keys without effect in other types.
 pub fn analyse_about(
     sources: Sources,
     inputs: &Inputs,
-    subjects: Option<&[String]>,
+    focus: Option<Focus<'_>>,
     sink: &mut Sink,
 ) -> (Sources, Result<report::Analysis, Stopped>) {
-    analyse_with(sources, inputs, subjects, sink, |sink| {
+    analyse_with(sources, inputs, focus, sink, |sink| {
         sink.regrade(diagnostic::Code::NothingToGenerate, None);
     })
+}
+
+/// A checked model, with the fields of an analysis that lowering gives.
+struct Lowered {
+    model: model::Provider,
+    warned: Vec<diagnostic::Diagnostic>,
+    partial: Option<report::Partial>,
 }
 
 fn analyse_with(
     sources: Sources,
     inputs: &Inputs,
-    subjects: Option<&[String]>,
+    focus: Option<Focus<'_>>,
     sink: &mut Sink,
     review: impl FnOnce(&mut Sink),
 ) -> (Sources, Result<report::Analysis, Stopped>) {
@@ -188,20 +199,31 @@ fn analyse_with(
         Ok(loaded) => loaded,
         Err(sources) => return (*sources, Err(Stopped)),
     };
-    mapping.subjects = subjects.map(<[_]>::to_vec);
-    let proposed = std::rc::Rc::<lower::Proposed>::default();
-    let whole = Some(lower::Part {
-        names: None,
-        proposed: &proposed,
+    mapping.subjects = focus.map(|focus| focus.names.to_vec());
+    let earlier = focus.and_then(|focus| focus.earlier);
+    let mut proposed = earlier.map_or_else(Rc::default, |earlier| earlier.proposals_for(&api));
+    let of_vicinity = focus
+        .and_then(|focus| focus::lower_vicinity(focus, (&api, &mapping), inputs, &proposed, sink));
+    let lowered = of_vicinity.ok_or(Stopped).or_else(|_| {
+        // A line that is not about an existing resource may change the names of proposals.
+        if earlier.is_some() {
+            proposed = Rc::default();
+        }
+        let whole = Some(lower::Part::whole(&proposed));
+        let (lowered, warned) = lower_warned(whole, &api, &mapping, inputs, sink);
+        review(sink);
+        complete(lowered, &mapping, inputs, sink).map(|model| Lowered {
+            model,
+            warned,
+            partial: None,
+        })
     });
-    let (lowered, warned) = lower_warned(whole, &api, &mapping, inputs, sink);
-    review(sink);
-    let model = complete(lowered, &mapping, inputs, sink);
     let sources = api.sources.clone();
-    let analysis = model.map(|model| {
-        let mut analysis = report::Analysis::new(api, mapping, model);
+    let analysis = lowered.map(|lowered| {
+        let mut analysis = report::Analysis::new(api, mapping, lowered.model);
         analysis.inputs = inputs.clone();
-        analysis.warned = warned;
+        analysis.warned = lowered.warned;
+        analysis.partial = lowered.partial;
         analysis.proposed = proposed;
         analysis
     });
@@ -218,17 +240,9 @@ pub fn analyse_again(
     sink: &mut Sink,
 ) -> Option<report::Analysis> {
     let (api, mapping) = load(sources, inputs, sink).ok()?;
-    // An entry may add an operation, and proposals refer to operations by index.
-    let has_same_operations = api.operations.len() == before.api.operations.len();
-    let proposed = match has_same_operations {
-        true => before.proposed.clone(),
-        false => Default::default(),
-    };
+    let proposed = before.proposals_for(&api);
     let names = [before.short(type_name)].into();
-    let only = Some(lower::Part {
-        names: Some(&names),
-        proposed: &proposed,
-    });
+    let only = Some(lower::Part::resources(&names, &proposed));
     let ((part, known), warned) = lower_warned(only, &api, &mapping, inputs, sink);
     // A resource that was split off by variant has no entry of its own.
     let lowered = match part.resources.contains_key(type_name) {

@@ -33,6 +33,7 @@ use gen_lower::report;
 use gen_model::{diagnostic, model, naming, source};
 
 pub use behaviour::Behaviour;
+pub use evidence::near_operations;
 pub use print::{Output, text};
 pub use record::Record;
 pub use review::{Review, Subject, Verdict};

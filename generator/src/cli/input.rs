@@ -14,6 +14,7 @@ use crate::model::Provider;
 use crate::report::Analysis;
 use crate::source::{Limits, Remote, STDIN, Sources, stream_name};
 use crate::{Inputs, mapping, naming, view};
+use gen_lower::Focus;
 use std::path::{Path, PathBuf};
 
 /// The model that the input gives.
@@ -218,9 +219,30 @@ type Analysed = (Sources, Result<Analysis, Stopped>);
 
 /// Like [`analyse`], for a command about the named types, or else about all.
 pub fn analyse_about(input: &InputArguments, names: &[String]) -> Option<(Analysis, Sink)> {
-    let subjects = (!names.is_empty() && !input.strict).then_some(names);
+    analyse_focused(input, Focus { near: None, ..focus_on(names) })
+}
+
+/// Like [`analyse_about`], for a command that needs no other types. Its model may be [`Analysis::partial`].
+pub fn analyse_only(input: &InputArguments, names: &[String]) -> Option<(Analysis, Sink)> {
+    match input.verbose {
+        // It prints the diagnostics of all types.
+        true => analyse_about(input, names),
+        false => analyse_focused(input, focus_on(names)),
+    }
+}
+
+pub fn focus_on(names: &[String]) -> Focus<'_> {
+    Focus {
+        names,
+        near: Some(gen_review::near_operations),
+        earlier: None,
+    }
+}
+
+fn analyse_focused(input: &InputArguments, focus: Focus<'_>) -> Option<(Analysis, Sink)> {
+    let focus = (!focus.names.is_empty() && !input.strict).then_some(focus);
     analyse_by(input, |sources, inputs, sink| {
-        gen_lower::analyse_about(sources, inputs, subjects, sink)
+        gen_lower::analyse_about(sources, inputs, focus, sink)
     })
 }
 

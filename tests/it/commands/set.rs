@@ -15,7 +15,7 @@ fn ovens() -> Project {
 }
 
 #[track_caller]
-fn set(project: &Project, arguments: &[&str], code: i32) -> Printed {
+pub(super) fn set(project: &Project, arguments: &[&str], code: i32) -> Printed {
     let output = project
         .command("set")
         .args(arguments)
@@ -136,11 +136,11 @@ fn a_line_goes_into_the_included_file_that_has_its_entry() {
     assert_eq!(project.read("mapping.yaml"), main);
     assert_has(&set(&project, &[line], 0).out, &["says that already"]);
 
-    set(&project, &["provider: {docs: false}, ignore: [oven]"], 0);
+    set(&project, &["provider: {name: bakery}, ignore: [oven]"], 0);
     assert_has(&project.read("mapping.yaml"), &["ignore:"]);
     let part = project.read("ovens.yaml");
     assert!(
-        part.contains("docs: false") && !part.contains("oven"),
+        part.contains("name: bakery") && !part.contains("oven"),
         "{part}"
     );
 }

@@ -19,7 +19,7 @@ const CRATES: [(&str, &[&[&str]]); 9] = [
             &["replay"],
             &["evolve", "report"],
             &["inputs", "old_types", "warned"],
-            &["for_review"],
+            &["focus", "for_review"],
         ],
     ),
     (

@@ -77,6 +77,8 @@ use crate::source::Position;
 use std::rc::Rc;
 
 pub(crate) use self::assembly::import_lists::add as add_import_lists;
+pub use self::assembly::vicinity::UNMATCHED;
+pub(crate) use self::assembly::vicinity::Vicinity;
 pub(crate) use self::assembly::{Part, Proposed, why_held_back};
 pub use self::body::shared_envelope::default_envelope;
 pub use self::field::secrets::{is_secret_key, is_unmarked_secret};
@@ -226,7 +228,9 @@ fn run_passes(
     provider.skipped.sort();
     provider.skipped.dedup();
     report(api, mapping, &rules, &provider, sink);
-    if let Some(previous) = previous {
+    if let Some(vicinity) = only.and_then(|part| part.vicinity) {
+        vicinity.excuse_unmatched(mapping, sink);
+    } else if let Some(previous) = previous {
         locked::api_changes::report(api, mapping, previous, &provider, sink);
         if !previous.is_preview && !sink.has_errors() {
             locked::spelling::other_keys::report(api, mapping, previous, &provider, sink);

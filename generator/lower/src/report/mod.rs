@@ -12,7 +12,8 @@ use crate::diagnostic::{Diagnostic, harmless};
 use crate::mapping::Mapping;
 use crate::model::{self, Provider};
 use crate::openapi::{self, Api};
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
+use std::rc::Rc;
 
 /// A model together with its inputs.
 #[derive(Debug)]
@@ -20,13 +21,24 @@ pub struct Analysis {
     pub api: Api,
     pub mapping: Mapping,
     pub model: Provider,
+    /// `None` if the model has all types.
+    pub partial: Option<Partial>,
     /// Indexes of the document's operations, by method and path as the model spells them.
     operations: BTreeMap<(model::Method, String), Vec<usize>>,
-    pub(crate) proposed: std::rc::Rc<crate::lower::Proposed>,
+    pub(crate) proposed: Rc<crate::lower::Proposed>,
     /// The lock and the names under which a repair is tried.
     pub(crate) inputs: crate::Inputs,
     /// The diagnostics about single types, also those that the mapping dismisses.
     pub(crate) warned: Vec<Diagnostic>,
+}
+
+/// What a model covers that was lowered for a command about a few resources.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Partial {
+    /// The type names of those resources. Their sheets and questions are those of the whole provider.
+    pub subjects: BTreeSet<String>,
+    /// The proposals that were not lowered.
+    pub(crate) left_out: BTreeSet<String>,
 }
 
 impl Analysis {
@@ -42,10 +54,19 @@ impl Analysis {
             api,
             mapping,
             model,
+            partial: None,
             operations,
             proposed: Default::default(),
             inputs: Default::default(),
             warned: Vec::new(),
+        }
+    }
+
+    /// Its proposals, if they fit `api`: an entry may add an operation, and proposals refer to operations by index.
+    pub(crate) fn proposals_for(&self, api: &Api) -> Rc<crate::lower::Proposed> {
+        match api.operations.len() == self.api.operations.len() {
+            true => self.proposed.clone(),
+            false => Rc::default(),
         }
     }
 

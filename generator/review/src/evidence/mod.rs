@@ -42,7 +42,7 @@ use gen_input::openapi::{Api, Operation};
 use gen_model::model::{self, Provider};
 use gen_model::source::{Pointer, Position, Tree};
 use std::cell::OnceCell;
-use std::collections::HashMap;
+use std::collections::{BTreeSet, HashMap};
 
 /// How many bytes a brief sheet quotes of a text about the whole type or API.
 const ABOUT_LIMIT: usize = 200;
@@ -74,6 +74,13 @@ enum Status {
     Used,
     Ignored,
     Unused,
+}
+
+/// The indexes of the operations on whose use the sheets of the model's resources depend.
+pub fn near_operations(api: &Api, model: &Provider) -> BTreeSet<usize> {
+    let document = Document::new(api, model);
+    let all = Managed::all(model).flat_map(|managed| nearby::operations(&document, managed));
+    all.collect()
 }
 
 impl<'a> Document<'a> {

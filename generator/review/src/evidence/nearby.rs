@@ -176,6 +176,19 @@ impl Neighbour {
     }
 }
 
+/// The numbers of all operations on whose use the rows of the resource depend.
+pub fn operations(document: &Document<'_>, managed: Managed<'_>) -> BTreeSet<usize> {
+    let surroundings = document
+        .surroundings
+        .get_or_init(|| Surroundings::new(document));
+    let home = Home::of(document, managed, &Bodies::of(document, managed));
+    let mut all = surroundings.around(&home.keys, &home.noun, &home.schemas);
+    all.retain(|number| home.nearness(&surroundings.neighbours[*number]).is_some());
+    all.extend(managed.requests().filter_map(|call| document.number(call)));
+    all.extend(task_reads(document, managed, &surroundings.neighbours));
+    all
+}
+
 pub fn rows(document: &Document<'_>, managed: Managed<'_>, bodies: &Bodies<'_>) -> Vec<Row> {
     let surroundings = document
         .surroundings
@@ -287,12 +300,27 @@ pub fn may_update(document: &Document<'_>, managed: Managed<'_>, bodies: &Bodies
     })
 }
 
-/// If a write may return 202 and no task is polled: the reads of single objects that its response is named after.
 fn possible_tasks(
     document: &Document<'_>,
     managed: Managed<'_>,
     neighbours: &[Neighbour],
 ) -> Vec<Row> {
+    let mut reads = task_reads(document, managed, neighbours);
+    reads.retain(|number| document.uses[*number].resources.is_empty());
+    let rows = reads.into_iter().map(|number| {
+        let operation = &document.api.operations[number];
+        let row = unused(operation, &neighbours[number], managed.name());
+        row.with_details(["may be the background task of a 202 response".to_owned()])
+    });
+    rows.collect()
+}
+
+/// If a write may return 202 and no task is polled: the reads of single objects that its response is named after.
+fn task_reads(
+    document: &Document<'_>,
+    managed: Managed<'_>,
+    neighbours: &[Neighbour],
+) -> Vec<usize> {
     let (api, resource) = (document.api, managed.resource);
     let polls_task =
         |wait: &model::Wait| !matches!(wait.sign, model::Sign::Attribute(_) | model::Sign::Gone);
@@ -327,15 +355,10 @@ fn possible_tasks(
             .unwrap_or_default();
         neighbour.key.ends_with("{}") && (nouns.contains(&noun) || nouns.contains(&(noun + "id")))
     };
-    let operations = api.operations.iter().zip(neighbours).zip(&document.uses);
-    let tasks = operations.filter(|((operation, neighbour), usage)| {
-        operation.method == Method::Get && usage.resources.is_empty() && is_task(neighbour)
-    });
-    let rows = tasks.map(|((operation, neighbour), _)| {
-        let row = unused(operation, neighbour, managed.name());
-        row.with_details(["may be the background task of a 202 response".to_owned()])
-    });
-    rows.collect()
+    let is_task_read = |number: &usize| {
+        api.operations[*number].method == Method::Get && is_task(&neighbours[*number])
+    };
+    (0..api.operations.len()).filter(is_task_read).collect()
 }
 
 fn unused(operation: &Operation, neighbour: &Neighbour, noun: &str) -> Row {

@@ -130,7 +130,7 @@ fn explain_key_or_question(subject: &str, input: &InputArguments) -> bool {
 
 fn explain_type(subject: &str, arguments: &Arguments, code_if_unknown: u8) -> u8 {
     let input = &arguments.input;
-    let Some((analysis, sink)) = input::analyse_about(input, &[subject.to_owned()]) else {
+    let Some((analysis, sink)) = input::analyse_only(input, &[subject.to_owned()]) else {
         return WRONG;
     };
     match crate::report::explain(&analysis, subject) {

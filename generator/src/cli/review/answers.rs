@@ -4,7 +4,7 @@ use crate::cli::arguments::InputArguments;
 use crate::cli::set::{Lines, MappingEditor};
 use crate::cli::{WRONG, report};
 use crate::files::Problem;
-use crate::report::{Analysis, one_line};
+use crate::report::{Analysis, Partial, one_line};
 use gen_review::Subject;
 use gen_review::findings::{Entry, Findings, of_provider};
 use std::collections::BTreeSet;
@@ -35,7 +35,8 @@ impl Answers {
     }
 
     /// Returns the exit code.
-    pub fn write(&self, input: &InputArguments, open: &[Entry]) -> Result<u8, Problem> {
+    pub fn write(&self, input: &InputArguments, analysis: &Analysis, named: &[Subject]) -> Result<u8, Problem> {
+        let open = &open(analysis, named);
         let mut texts = Vec::new();
         for id in &self.repair {
             let repairs = with_id(open, id)?.into_iter().map(repair_of);
@@ -49,7 +50,8 @@ impl Answers {
             );
         }
         let lines = Lines::parse(&texts, self.reason.as_deref())?;
-        MappingEditor::open(input)?.map_or(Ok(WRONG), |mut editor| editor.set(&lines, true))
+        let editor = MappingEditor::open(input)?;
+        editor.map_or(Ok(WRONG), |editor| editor.after(analysis).set(&lines, true))
     }
 }
 
@@ -144,9 +146,19 @@ pub fn ask(
             report::problem(&problem, input.format);
         }
         if let Some(analysis) = editor.analysis() {
-            questions = open(analysis, named);
+            questions = renewed(questions, analysis, named);
         }
     }
+}
+
+/// The questions after an edit. A partial `analysis` replaces only those of its subjects.
+fn renewed(mut questions: Vec<Entry>, analysis: &Analysis, named: &[Subject]) -> Vec<Entry> {
+    let Some(Partial { subjects, .. }) = &analysis.partial else {
+        return open(analysis, named);
+    };
+    questions.retain(|one| !one.resources.iter().any(|name| subjects.contains(name)));
+    let edited = Vec::from_iter(subjects.iter().cloned().map(Subject::Resource));
+    open(analysis, &edited).into_iter().chain(questions).collect()
 }
 
 fn answer(question: &Entry) -> Result<Answer, Problem> {

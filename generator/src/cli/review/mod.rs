@@ -70,7 +70,12 @@ pub struct Arguments {
 
 pub fn run(arguments: &Arguments) -> u8 {
     let input = &arguments.input;
-    let Some((analysis, sink)) = input::analyse_about(input, &arguments.names) else {
+    // The record lists all types.
+    let analysed = match arguments.all || arguments.accept || arguments.check {
+        true => input::analyse_about(input, &arguments.names),
+        false => input::analyse_only(input, &arguments.names),
+    };
+    let Some((analysis, sink)) = analysed else {
         return WRONG;
     };
     let passes_strict = report::is_complete(&sink, &analysis.model);
@@ -101,7 +106,7 @@ fn review(arguments: &Arguments, analysis: &Analysis) -> Result<u8, Problem> {
     if arguments.answers.are_given() {
         return arguments
             .answers
-            .write(input, &answers::open(analysis, named));
+            .write(input, analysis, named);
     }
     if arguments.accept || arguments.check {
         ensure_recorded_kinds(&subjects)?;

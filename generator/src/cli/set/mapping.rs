@@ -1,6 +1,6 @@
 //! Writes lines into the mapping, unless they cause an error.
 //!
-//! The new mapping is always checked whole. For lines about one resource, only that is lowered to show what they change.
+//! For lines about single resources, only those and the types near them are lowered, before and after the edit.
 
 use super::Lines;
 use super::effects::Effects;
@@ -9,10 +9,12 @@ use crate::Inputs;
 use crate::cli::arguments::{Format, InputArguments};
 use crate::cli::progress::Progress;
 use crate::cli::{DONE, WRONG, input, project, report, whole_file};
-use crate::diagnostic::{Diagnostic, Severity, Sink, Target};
+use crate::diagnostic::{Diagnostic, Severity, Sink};
 use crate::files::Problem;
-use crate::report::Analysis;
+use crate::report::{Analysis, Partial};
 use crate::source::{Sources, stream_name};
+use gen_lower::Focus;
+use gen_lower::lower::UNMATCHED;
 use std::path::PathBuf;
 
 pub struct MappingEditor<'a> {
@@ -22,6 +24,8 @@ pub struct MappingEditor<'a> {
     parsed: (Sources, Inputs),
     /// The provider of the mapping as it was last written.
     written: Option<Analysis>,
+    /// The provider that the command has lowered before it opened the editor.
+    earlier: Option<&'a Analysis>,
 }
 
 #[derive(Clone, Copy)]
@@ -58,12 +62,17 @@ fn errors(sink: &Sink) -> Sink {
     filtered(sink, |one| one.severity == Severity::Error)
 }
 
-/// Whether the diagnostic points at a place that the lines have changed.
-fn is_about_lines(diagnostic: &Diagnostic, merged: &Merged) -> bool {
-    diagnostic.labels.iter().any(|label| match &label.target {
-        Target::Node(position, _) => merged.touches(&position.pointer),
-        _ => false,
-    })
+impl Run {
+    fn partial(&self) -> Option<&Partial> {
+        self.analysis.as_ref()?.partial.as_ref()
+    }
+
+    /// Whether the two show all that an edit does. A line that no longer matches here may match nowhere.
+    fn is_comparable(&self, before: &Self) -> bool {
+        let caused = beyond(&self.sink, &before.sink);
+        let mut caused = caused.diagnostics().iter();
+        self.partial() == before.partial() && !caused.any(|one| UNMATCHED.contains(&one.code))
+    }
 }
 
 impl<'a> MappingEditor<'a> {
@@ -82,7 +91,16 @@ impl<'a> MappingEditor<'a> {
             path,
             parsed,
             written: None,
+            earlier: None,
         }))
+    }
+
+    /// Lets edits use what `earlier` has inferred.
+    pub fn after(self, earlier: &'a Analysis) -> Self {
+        Self {
+            earlier: Some(earlier),
+            ..self
+        }
     }
 
     /// The provider after the last edit, unless that has errors.
@@ -98,74 +116,50 @@ impl<'a> MappingEditor<'a> {
             self.print(&merged, Effects::default(), writes);
             return Ok(DONE);
         }
-        let after = self.run(&merged, Version::After)?;
+        let (before, after) = self.runs(&merged)?;
         if after.analysis.is_none() {
-            self.refuse_errors(&self.run(&merged, Version::Before)?, &after)?;
+            self.refuse_errors(&before, &after)?;
         }
         if writes {
             merged.write()?;
         }
         drop(turn);
-        let (effects, messages, code) = match &after.analysis {
-            Some(analysis) => {
-                let (effects, messages) = self.compare(&merged, analysis, &after.sink)?;
-                (effects, messages, DONE)
-            }
-            None => (Effects::default(), errors(&after.sink), WRONG),
+        let both = before.analysis.as_ref().zip(after.analysis.as_ref());
+        let effects = both.map(|(before, after)| Effects::between(before, after));
+        let (messages, code) = match after.analysis {
+            Some(_) => (beyond(&after.sink, &before.sink), DONE),
+            None => (errors(&after.sink), WRONG),
         };
-        self.print(&merged, effects, writes);
+        self.print(&merged, effects.unwrap_or_default(), writes);
         report::diagnostics(&messages, &after.sources, self.input);
         self.written = after.analysis.filter(|_| writes);
         Ok(code)
     }
 
-    /// What the lines change, and the diagnostics of `sink` that they have caused.
-    fn compare(
-        &self,
-        merged: &Merged,
-        after: &Analysis,
-        sink: &Sink,
-    ) -> Result<(Effects, Sink), Problem> {
-        if let Some(compared) = self.compare_resource(merged, after, sink) {
-            return Ok(compared);
-        }
-        let before = self.run(merged, Version::Before)?;
-        let effects = before
-            .analysis
-            .map(|before| Effects::between(&before, after));
-        Ok((effects.unwrap_or_default(), beyond(sink, &before.sink)))
-    }
-
-    /// The same from two lowerings of one resource. `None` if the lines may change more.
-    fn compare_resource(
-        &self,
-        merged: &Merged,
-        whole: &Analysis,
-        sink: &Sink,
-    ) -> Option<(Effects, Sink)> {
-        let name = merged.only_resource()?;
-        let type_name = format!("{}_{name}", whole.model.name);
-        whole.model.resources.get(&type_name)?;
-        let lower = |version: Version, sink: &mut Sink| {
-            let (sources, inputs) = self.inputs(merged, version).ok()?;
-            gen_lower::analyse_again(sources, &inputs, whole, &type_name, sink)
+    /// The providers before and after the lines.
+    fn runs(&self, merged: &Merged) -> Result<(Run, Run), Problem> {
+        let entries = merged.entries();
+        let whole = |version| {
+            let focus = input::focus_on(&entries);
+            self.run(merged, version, Focus { near: None, ..focus })
         };
-        let mut known = Sink::default();
-        let before = lower(Version::Before, &mut known)?;
-        // The earlier mapping may have left it out, as a candidate or by `generate`.
-        let was_generated = before.mapping.resources.contains_key(name)
-            || before.mapping.generate.resources == crate::mapping::Extent::Auto;
-        if !was_generated || before.model.candidates.contains_key(name) {
-            return None;
+        let Some(resources) = merged.resources() else {
+            return Ok((whole(Version::Before)?, whole(Version::After)?));
+        };
+        let focused = |version, earlier: Option<&Analysis>| {
+            let focus = input::focus_on(&resources);
+            self.run(merged, version, Focus { earlier, ..focus })
+        };
+        let after = focused(Version::After, self.earlier)?;
+        let before = match after.partial() {
+            Some(_) => focused(Version::Before, after.analysis.as_ref())?,
+            None => return Ok((whole(Version::Before)?, after)),
+        };
+        match before.partial() {
+            _ if after.is_comparable(&before) => Ok((before, after)),
+            None => Ok((before, whole(Version::After)?)),
+            Some(_) => Ok((whole(Version::Before)?, whole(Version::After)?)),
         }
-        let mut of_resource = Sink::default();
-        let after = lower(Version::After, &mut of_resource)?;
-        // Checks of the whole provider have not run before, so only their place shows that they are new.
-        let own = filtered(sink, |one| {
-            let mut repeated = of_resource.diagnostics().iter();
-            is_about_lines(one, merged) || repeated.any(|other| other.message == one.message)
-        });
-        Some((Effects::between(&before, &after), beyond(&own, &known)))
     }
 
     /// The files that the mapping includes now.
@@ -202,12 +196,11 @@ impl<'a> MappingEditor<'a> {
         Ok((sources, inputs))
     }
 
-    fn run(&self, merged: &Merged, version: Version) -> Result<Run, Problem> {
+    fn run(&self, merged: &Merged, version: Version, focus: Focus<'_>) -> Result<Run, Problem> {
         let _progress = Progress::start("inferring resources");
         let ((sources, inputs), mut sink) = (self.inputs(merged, version)?, Sink::default());
-        let subjects = merged.entries();
         let (sources, analysis) =
-            gen_lower::analyse_about(sources, &inputs, Some(&subjects), &mut sink);
+            gen_lower::analyse_about(sources, &inputs, Some(focus), &mut sink);
         Ok(Run {
             sources,
             sink,

@@ -12,19 +12,6 @@ use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 
 const RESOURCES: &str = "resources";
-/// Keys of a resource that add or remove types, or that take effect after all types are lowered.
-const BEYOND_RESOURCE: [&str; 10] = [
-    "at",
-    "data_sources",
-    "deprecated",
-    "description",
-    "docs",
-    "example",
-    "examples",
-    "list",
-    "safeguards",
-    "variants",
-];
 
 /// One value that a line has set.
 struct Change {
@@ -164,30 +151,17 @@ impl Merged {
 
     /// The names of the entries that the lines change.
     pub fn entries(&self) -> Vec<String> {
-        Vec::from_iter(
-            self.changes()
-                .filter_map(|change| change.keys.get(1).cloned()),
-        )
+        let names = self.changes().filter_map(|change| {
+            let entry = change.keys.get(1).map(String::as_str);
+            change.resource().or(entry)
+        });
+        names.map(str::to_owned).collect()
     }
 
-    /// Whether the node is in a value that the lines set, or in a list to which they add.
-    pub fn touches(&self, node: &Pointer) -> bool {
-        self.changes().any(|change| {
-            let mut segments = node.segments();
-            let mut keys = change.keys.iter();
-            keys.all(|key| {
-                segments
-                    .next()
-                    .is_some_and(|own| key == ITEM || *key == own)
-            })
-        })
-    }
-
-    /// The name of the resource, if the lines can change nothing but its requests and attributes.
-    pub fn only_resource(&self) -> Option<&str> {
-        let mut names = self.changes().map(Change::resource);
-        let first = names.next()??;
-        names.all(|name| name == Some(first)).then_some(first)
+    /// The names of the resources, if the lines are about nothing else.
+    pub fn resources(&self) -> Option<Vec<String>> {
+        let names = self.changes().map(Change::resource);
+        names.map(|name| name.map(str::to_owned)).collect()
     }
 
     pub fn is_unchanged(&self) -> bool {
@@ -232,11 +206,10 @@ impl Merged {
 }
 
 impl Change {
-    /// The resource in which alone it takes effect.
+    /// The resource that it is about.
     fn resource(&self) -> Option<&str> {
         match &Vec::from_iter(self.keys.iter().map(String::as_str))[..] {
-            [RESOURCES, name, key, ..] if !BEYOND_RESOURCE.contains(key) => Some(name),
-            ["declined", name, ..] => Some(name),
+            [RESOURCES | "declined", name, ..] => Some(name),
             ["rules", ITEM] => Some(self.now.get("match")?.as_str()?.split_once(':')?.0),
             _ => None,
         }

@@ -7,6 +7,7 @@
 //! | Question | Modules |
 //! | --- | --- |
 //! | How are incomplete proposals completed? | `pairing` |
+//! | Which proposals does a command about one resource need? | `vicinity` |
 //! | Which types does a proposal become? | `proposals`, `split` |
 //! | Is a resource certain not to work? | `unworkable` |
 //! | Does a resource keep the lock's operations against inference? | `overruled` |
@@ -30,6 +31,7 @@ mod split;
 mod twins;
 mod unworkable;
 mod used_keys;
+pub mod vicinity;
 
 pub(crate) use proposals::why_held_back;
 
@@ -50,16 +52,47 @@ use crate::lower::selection::{self, draft_names, entities, extent, opt_in};
 use crate::lower::suspicion;
 use crate::model::Provider;
 use std::collections::BTreeSet;
+use vicinity::Vicinity;
 
 /// The proposals of a document, which no resource's entry changes. They take most of the time of lowering one resource.
 pub(crate) type Proposed = std::cell::OnceCell<Vec<Proposal>>;
 
-/// Some resources and their data sources, to be lowered alone.
+/// The reason of an operation that is beyond the vicinity. No model stores it.
+const OUT_OF_REACH: &str = "the command is about other types";
+
+/// What is lowered of a provider, from proposals that are kept for its other parts.
 #[derive(Clone, Copy)]
 pub(crate) struct Part<'a> {
-    /// Their names in the mapping. `None` is the whole provider, whose proposals are then kept for its parts.
+    /// Only these resources and their data sources, without the passes over the whole provider.
     pub names: Option<&'a BTreeSet<&'a str>>,
-    pub proposed: &'a Proposed,
+    /// Only its proposals, with all passes.
+    pub vicinity: Option<&'a Vicinity>,
+    proposed: &'a Proposed,
+}
+
+impl<'a> Part<'a> {
+    pub fn whole(proposed: &'a Proposed) -> Self {
+        Self {
+            names: None,
+            vicinity: None,
+            proposed,
+        }
+    }
+
+    /// By their names in the mapping.
+    pub fn resources(names: &'a BTreeSet<&'a str>, proposed: &'a Proposed) -> Self {
+        Self {
+            names: Some(names),
+            ..Self::whole(proposed)
+        }
+    }
+
+    pub fn vicinity(vicinity: &'a Vicinity, proposed: &'a Proposed) -> Self {
+        Self {
+            vicinity: Some(vicinity),
+            ..Self::whole(proposed)
+        }
+    }
 }
 
 /// Adds all generated types, and lists every other operation under `skipped`. With `only`, it adds just that part.
@@ -91,6 +124,13 @@ pub(super) fn add_types(
     let mut used = vec![false; api.operations.len()];
     let names = only.and_then(|part| part.names);
     proposals.retain(|proposal| names.is_none_or(|names| names.contains(&*proposal.name)));
+    let out_of_reach = match only.and_then(|part| part.vicinity) {
+        Some(vicinity) => vicinity.narrow(context, &mut proposals),
+        None => vec![false; api.operations.len()],
+    };
+    for (decided, _) in decided.iter_mut().zip(&out_of_reach).filter(|(_, is)| **is) {
+        decided.get_or_insert(OUT_OF_REACH);
+    }
     let split_names = add_proposals(context, locked, &proposals, provider, &mut used, sink);
     if names.is_some() {
         return braces::respell(provider, mapping);
@@ -135,6 +175,7 @@ pub(super) fn add_types(
         chosen: &used,
         decided: &decided,
         called: &called,
+        out_of_reach: &out_of_reach,
     };
     unused_operations::report(context, provider, before);
 }

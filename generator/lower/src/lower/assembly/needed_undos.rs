@@ -88,7 +88,7 @@ fn errors(sink: &Sink) -> impl Iterator<Item = &Diagnostic> {
         .filter(|one| one.severity == Severity::Error)
 }
 
-fn is_within(inner: &Position, outer: &Position) -> bool {
+pub(super) fn is_within(inner: &Position, outer: &Position) -> bool {
     let rest = inner.pointer.as_str().strip_prefix(outer.pointer.as_str());
     inner.file == outer.file && rest.is_some_and(|rest| rest.is_empty() || rest.starts_with('/'))
 }

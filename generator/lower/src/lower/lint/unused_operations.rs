@@ -25,6 +25,8 @@ pub struct Decisions<'a> {
     pub decided: &'a [Option<&'static str>],
     /// The operations in use before the mapping's `generate` removed types.
     pub called: &'a BTreeSet<Call>,
+    /// Whether the command has no need of it, so that it is not listed.
+    pub out_of_reach: &'a [bool],
 }
 
 /// Appends to `provider.skipped`. An entry is *deliberate* if the mapping or a rule excludes the operation on purpose.
@@ -42,12 +44,13 @@ pub fn report(context: Context<'_>, provider: &mut Provider, before: Decisions<'
     }
 
     let is_unused = |index: usize| !called.contains(&spelled[index]) && !before.chosen[index];
-    let misses = misses(api, provider, is_unused);
+    let misses = misses(api, provider, is_unused, before.out_of_reach);
     let updates = updates(provider);
     for (index, operation) in api.operations.iter().enumerate() {
         let call = &spelled[index];
         let chosen = before.chosen[index];
-        if called.contains(call) && (chosen || variants[call] == 1) {
+        let is_called = called.contains(call) && (chosen || variants[call] == 1);
+        if is_called || before.out_of_reach[index] {
             continue;
         }
         let mut entries = mapping.ignore.iter();
@@ -86,12 +89,14 @@ fn misses(
     api: &Api,
     provider: &Provider,
     is_unused: impl Fn(usize) -> bool,
+    out_of_reach: &[bool],
 ) -> BTreeMap<usize, Miss> {
     let resources = provider.resources.values().map(|one| &one.operations);
     let reads = resources.flat_map(|own| [&own.read, &own.list]).flatten();
     let taken = BTreeSet::from_iter(reads.map(|read| read.path.as_str()));
     let open = api.operations.iter().enumerate().map(|(index, one)| {
-        is_unused(index) || one.method == Method::Get && !taken.contains(one.path.as_str())
+        let is_free_read = one.method == Method::Get && !taken.contains(one.path.as_str());
+        !out_of_reach[index] && (is_unused(index) || is_free_read)
     });
     miss::misses(api, open.collect())
 }
