@@ -34,7 +34,9 @@ pub(crate) fn lower_vicinity(
     proposed: &Proposed,
     sink: &mut Sink,
 ) -> Option<Lowered> {
-    let near = focus.near.filter(|_| api.operations.len() >= FEWEST_OPERATIONS)?;
+    let near = focus
+        .near
+        .filter(|_| api.operations.len() >= FEWEST_OPERATIONS)?;
     let provider = lower::name(api, mapping, &inputs.fallback_name, &mut Sink::default());
     let subjects = BTreeSet::from_iter(focus.names.iter().map(|name| short(&provider, name)));
     let has_subjects = |model: &Provider| {
@@ -56,7 +58,9 @@ pub(crate) fn lower_vicinity(
     let (lowered, warned) = lower_warned(Some(part), api, mapping, inputs, &mut messages);
     let left_out = vicinity.left_out.take();
     let mut remaining = mapping.clone();
-    remaining.resources.retain(|name, _| !left_out.contains(name));
+    remaining
+        .resources
+        .retain(|name, _| !left_out.contains(name));
     let model = complete(lowered, &remaining, inputs, &mut messages).ok();
     let model = model.filter(has_subjects)?;
     vicinity.excuse_unmatched(mapping, &mut messages);

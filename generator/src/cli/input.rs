@@ -219,7 +219,13 @@ type Analysed = (Sources, Result<Analysis, Stopped>);
 
 /// Like [`analyse`], for a command about the named types, or else about all.
 pub fn analyse_about(input: &InputArguments, names: &[String]) -> Option<(Analysis, Sink)> {
-    analyse_focused(input, Focus { near: None, ..focus_on(names) })
+    analyse_focused(
+        input,
+        Focus {
+            near: None,
+            ..focus_on(names)
+        },
+    )
 }
 
 /// Like [`analyse_about`], for a command that needs no other types. Its model may be [`Analysis::partial`].

@@ -6,7 +6,9 @@ use super::{Project, assert_has};
 /// Ovens, their racks, and so many other types that a command leaves those out.
 fn bakery(mapping: &str) -> Project {
     let resource = |path: &str, schema: &str| {
-        let body = format!("content: {{application/json: {{schema: {{$ref: '#/components/schemas/{schema}'}}}}}}");
+        let body = format!(
+            "content: {{application/json: {{schema: {{$ref: '#/components/schemas/{schema}'}}}}}}"
+        );
         let (takes, gives) = (
             format!("requestBody: {{{body}}}"),
             format!("responses: {{'200': {{description: Done, {body}}}}}"),
@@ -17,7 +19,9 @@ fn bakery(mapping: &str) -> Project {
         )
     };
     let schema = |name: &str, property: &str| {
-        format!("    {name}: {{type: object, properties: {{id: {{type: string, readOnly: true}}, {property}: {{type: string}}}}}}\n")
+        format!(
+            "    {name}: {{type: object, properties: {{id: {{type: string, readOnly: true}}, {property}: {{type: string}}}}}}\n"
+        )
     };
     let mut paths = resource("/oven-racks", "Rack");
     let mut schemas = schema("Rack", "oven_id");
@@ -35,10 +39,20 @@ fn bakery(mapping: &str) -> Project {
 fn a_sheet_and_an_explanation_are_those_of_the_whole_provider() {
     let project = bakery("rules: [{match: '*:crust', replace: true}]\n");
     project.text("review --accept oven");
-    for command in ["review oven --full", "explain oven", "explain acme_oven.heat"] {
-        assert_eq!(project.text(command), project.text(&format!("{command} --verbose")));
+    for command in [
+        "review oven --full",
+        "explain oven",
+        "explain acme_oven.heat",
+    ] {
+        assert_eq!(
+            project.text(command),
+            project.text(&format!("{command} --verbose"))
+        );
     }
-    assert_has(&project.text("review oven --full"), &["POST /ovens/{id}/warm"]);
+    assert_has(
+        &project.text("review oven --full"),
+        &["POST /ovens/{id}/warm"],
+    );
 }
 
 #[test]
@@ -48,7 +62,10 @@ fn only_the_errors_of_near_types_stop_it() {
     project.text("review oven");
     assert_has(&project.error("review kind3_loaf"), &["`crumb`"]);
     assert_has(&project.error("review"), &["`crumb`"]);
-    project.write("mapping.yaml", "rules: [{match: 'oven:crumb', replace: true}]\n");
+    project.write(
+        "mapping.yaml",
+        "rules: [{match: 'oven:crumb', replace: true}]\n",
+    );
     assert_has(&project.error("review oven"), &["`oven:crumb`"]);
 }
 
@@ -62,5 +79,8 @@ fn a_line_shows_its_effect_and_is_refused_if_a_rule_no_longer_matches() {
     assert!(!printed.err.contains("matches"), "{}", printed.err);
 
     let line = "resources: {oven: {attributes: {heat: {computed: true}}}}";
-    assert_has(&set(&project, &[line], 1).err, &["`*:heat`", "nothing was written"]);
+    assert_has(
+        &set(&project, &[line], 1).err,
+        &["`*:heat`", "nothing was written"],
+    );
 }

@@ -24,19 +24,15 @@ pub fn is_page_parameter(api: &Api, operation: &Operation, parameter: &Parameter
     }
     let name = fold(&parameter.name);
     let listed = |names: &[&str]| names.contains(&name.as_str());
-    let schema = parameter.schema.as_ref().map(|schema| api.schema(schema));
-    let is_time = schema.is_some_and(|schema| schema.format.starts_with("date"));
-    if is_time
-        || ![
-            pagination::CURSORS,
-            pagination::PAGE_NUMBERS,
-            pagination::OFFSETS,
-            pagination::PAGE_SIZES,
-            pagination::BACKWARDS,
-        ]
-        .iter()
-        .any(|names| listed(names))
-    {
+    let page_names = [
+        pagination::CURSORS,
+        pagination::PAGE_NUMBERS,
+        pagination::OFFSETS,
+        pagination::PAGE_SIZES,
+        pagination::BACKWARDS,
+    ];
+    let is_time = |schema: &_| api.schema(schema).format.starts_with("date");
+    if !page_names.into_iter().any(listed) || parameter.schema.as_ref().is_some_and(is_time) {
         return false;
     }
     let others = || {

@@ -46,6 +46,11 @@ pub fn alternatives(pattern: &str) -> Option<Vec<String>> {
 
 /// Like [`path`], with any separator.
 pub fn segments(pattern: &str, path: &str, separator: char) -> bool {
+    // Most patterns fail at their start.
+    let start = pattern.split('*').next().unwrap_or_default();
+    if !path.starts_with(start.trim_end_matches(separator)) {
+        return false;
+    }
     let segments: Vec<&str> = path.split(separator).collect();
     // `reached[n]`: whether the pattern so far matches the first `n` segments.
     let mut reached = vec![false; segments.len() + 1];

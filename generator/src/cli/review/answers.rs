@@ -35,7 +35,12 @@ impl Answers {
     }
 
     /// Returns the exit code.
-    pub fn write(&self, input: &InputArguments, analysis: &Analysis, named: &[Subject]) -> Result<u8, Problem> {
+    pub fn write(
+        &self,
+        input: &InputArguments,
+        analysis: &Analysis,
+        named: &[Subject],
+    ) -> Result<u8, Problem> {
         let open = &open(analysis, named);
         let mut texts = Vec::new();
         for id in &self.repair {
@@ -158,7 +163,10 @@ fn renewed(mut questions: Vec<Entry>, analysis: &Analysis, named: &[Subject]) ->
     };
     questions.retain(|one| !one.resources.iter().any(|name| subjects.contains(name)));
     let edited = Vec::from_iter(subjects.iter().cloned().map(Subject::Resource));
-    open(analysis, &edited).into_iter().chain(questions).collect()
+    open(analysis, &edited)
+        .into_iter()
+        .chain(questions)
+        .collect()
 }
 
 fn answer(question: &Entry) -> Result<Answer, Problem> {

@@ -104,9 +104,7 @@ fn review(arguments: &Arguments, analysis: &Analysis) -> Result<u8, Problem> {
         false => &subjects[..],
     };
     if arguments.answers.are_given() {
-        return arguments
-            .answers
-            .write(input, analysis, named);
+        return arguments.answers.write(input, analysis, named);
     }
     if arguments.accept || arguments.check {
         ensure_recorded_kinds(&subjects)?;

@@ -141,7 +141,14 @@ impl<'a> MappingEditor<'a> {
         let entries = merged.entries();
         let whole = |version| {
             let focus = input::focus_on(&entries);
-            self.run(merged, version, Focus { near: None, ..focus })
+            self.run(
+                merged,
+                version,
+                Focus {
+                    near: None,
+                    ..focus
+                },
+            )
         };
         let Some(resources) = merged.resources() else {
             return Ok((whole(Version::Before)?, whole(Version::After)?));

@@ -68,7 +68,8 @@ impl Vicinity {
     pub fn excuse_unmatched(&self, mapping: &Mapping, sink: &mut Sink) {
         for diagnostic in std::mem::take(sink).diagnostics() {
             let mut diagnostic = diagnostic.clone();
-            if UNMATCHED.contains(&diagnostic.code) && !self.is_about_subject(mapping, &diagnostic) {
+            if UNMATCHED.contains(&diagnostic.code) && !self.is_about_subject(mapping, &diagnostic)
+            {
                 diagnostic.severity = Severity::Note;
             }
             sink.push(diagnostic);

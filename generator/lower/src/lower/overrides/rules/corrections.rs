@@ -38,7 +38,10 @@ impl Settings<'_> {
     ) -> Scope {
         self.unshaped.replace(self.lower_unshaped(shapes, &scope));
         let rules = self.rules.iter().map(|one| one.rule);
-        let rules = Vec::from_iter(rules.filter(|rule| may_correct_all(rule)));
+        // Only an argument can become a reference.
+        let has_request = self.owner != Owner::DataSource || shapes.request().is_some();
+        let may_apply = |rule: &Rule| has_request || rule.settings.reference_key().is_none();
+        let rules = Vec::from_iter(rules.filter(|rule| may_correct_all(rule) && may_apply(rule)));
         let entries = self.entry.iter().flat_map(|entry| &entry.attributes);
         let entries = Vec::from_iter(entries.filter(|(_, entry)| may_correct(entry)));
         if rules.is_empty() && entries.is_empty() {

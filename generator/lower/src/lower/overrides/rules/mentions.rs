@@ -44,18 +44,22 @@ impl Settings<'_> {
 
     /// Whether an entry or a rule keeps inference from changing the role of the attribute `name`.
     pub fn mentions(&self, attributes: &AttributeMap, name: &str) -> bool {
-        self.entries(attributes)
-            .get(name)
-            .is_some_and(decided::counts_as_mention)
+        let entry = self.entry_for(attributes, name);
+        entry.as_ref().is_some_and(decided::counts_as_mention)
     }
 
     /// The attribute at `address` as the entries and rules will leave it.
     pub fn preview(&self, attributes: &AttributeMap, address: &str) -> Option<Attribute> {
-        let entries = self.entries(attributes);
-        Some(entry::preview(
-            attributes.find(address)?,
-            entries.get(address),
-        ))
+        let entry = self.entry_for(attributes, address);
+        Some(entry::preview(attributes.find(address)?, entry.as_ref()))
+    }
+
+    /// The combined entry of one attribute, on which the other attributes of the root have no effect.
+    fn entry_for(&self, attributes: &AttributeMap, address: &str) -> Option<AttributeMapping> {
+        let root = address.split('.').next().unwrap_or(address);
+        let own = attributes.get(root).map(|own| (root.to_owned(), own.clone()));
+        self.entries_of(attributes, &AttributeMap::from_iter(own))
+            .remove(address)
     }
 
     /// The addresses in braces anywhere in the type's entry, as in paths, queries and body templates.

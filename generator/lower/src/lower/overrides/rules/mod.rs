@@ -302,18 +302,18 @@ impl Settings<'_> {
     }
 
     fn entries(&self, attributes: &AttributeMap) -> Entries {
+        self.entries_of(attributes, attributes)
+    }
+
+    /// Matches the rules only against the `wanted` ones of the `attributes`.
+    fn entries_of(&self, attributes: &AttributeMap, wanted: &AttributeMap) -> Entries {
         let mut entries = self
             .entry
             .map(|entry| entry.attributes.clone())
             .unwrap_or_default();
         if !self.rules.is_empty() {
             self.skipped.take();
-            self.walk(
-                attributes,
-                ("", Around::Object),
-                &self.schemas,
-                &mut entries,
-            );
+            self.walk(wanted, ("", Around::Object), &self.schemas, &mut entries);
             self.add_extras(attributes, &mut entries);
         }
         entries
