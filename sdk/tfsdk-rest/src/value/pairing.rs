@@ -3,8 +3,9 @@
 use super::is_zero;
 use crate::declaration::{Attribute, Equality, Kind};
 use crate::value::{View, canonical, equal, of_elements};
+use std::borrow::Cow;
 use std::cmp::Reverse;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, HashMap};
 use std::slice::from_ref;
 use tfsdk::Value;
 use tfsdk::value::correlate;
@@ -132,6 +133,10 @@ impl<'a> Pairing<'a> {
 
 /// For each element of `left`, the position of the most similar one in `right`.
 pub(crate) fn pair(left: &[Value], right: &[Value]) -> Vec<Option<usize>> {
+    // No element is more like another than like itself.
+    if left == right {
+        return (0..left.len()).map(Some).collect();
+    }
     let mut partners = vec![None; left.len()];
     let mut taken = vec![false; right.len()];
     for (own, other) in by_similarity(left, right) {
@@ -153,41 +158,81 @@ pub(crate) fn resembles(one: &Value, other: &Value) -> bool {
     one == other || !by_similarity(from_ref(one), from_ref(other)).is_empty()
 }
 
+/// The positions of the elements that share a scalar, the most similar pair first.
 fn by_similarity(left: &[Value], right: &[Value]) -> Vec<(usize, usize)> {
-    let mut holders: BTreeMap<_, Vec<usize>> = BTreeMap::new();
-    for (other, element) in right.iter().enumerate() {
-        for leaf in leaves("", element) {
-            holders.entry(leaf).or_default().push(other);
-        }
+    if left.is_empty() || right.is_empty() {
+        return Vec::new();
     }
-    holders.values_mut().for_each(Vec::dedup);
-    let mut scores: BTreeMap<(usize, usize), usize> = BTreeMap::new();
+    let mut holders: HashMap<_, Vec<usize>> = HashMap::with_capacity(right.len());
+    for (other, element) in right.iter().enumerate() {
+        visit_leaves("", element, &mut |leaf| {
+            let all = holders.entry(leaf).or_default();
+            if all.last() != Some(&other) {
+                all.push(other);
+            }
+        });
+    }
+    let mut pairs = Vec::new();
     for (own, element) in left.iter().enumerate() {
-        for leaf in leaves("", element) {
+        let mut scores = BTreeMap::<usize, usize>::new();
+        visit_leaves("", element, &mut |leaf| {
             let is_key = matches!(leaf.0, "id" | "key" | "name");
             let weight = if is_key { 4 } else { 1 };
             let others = holders.get(&leaf).filter(|all| all.len() <= MOST_SHARING);
             for other in others.into_iter().flatten() {
-                *scores.entry((own, *other)).or_default() += weight;
+                *scores.entry(*other).or_default() += weight;
             }
-        }
+        });
+        pairs.extend(scores.into_iter().map(|(other, score)| (own, other, score)));
     }
-    let mut pairs: Vec<_> = scores.into_iter().collect();
-    pairs.sort_by_key(|((own, other), score)| (Reverse(*score), own.abs_diff(*other)));
-    pairs.into_iter().map(|(pair, _)| pair).collect()
+    pairs.sort_by_key(|(own, other, score)| (Reverse(*score), own.abs_diff(*other)));
+    Vec::from_iter(pairs.into_iter().map(|(own, other, _)| (own, other)))
 }
 
-/// The scalars in `value` with their names, regardless of the letter case that servers often change.
-fn leaves<'a>(name: &'a str, value: &'a Value) -> Vec<(&'a str, Value)> {
+/// A scalar with its name.
+type Leaf<'a> = (&'a str, Cow<'a, Value>);
+
+/// Visits the scalars in `value`, regardless of the letter case that servers often change.
+fn visit_leaves<'a>(name: &'a str, value: &'a Value, visit: &mut dyn FnMut(Leaf<'a>)) {
     match value.undynamic() {
         Value::Object(all) | Value::Map(all) => {
-            all.iter().flat_map(|(key, one)| leaves(key, one)).collect()
+            for (key, one) in all {
+                visit_leaves(key, one, visit);
+            }
         }
         Value::List(all) | Value::Set(all) => {
-            all.iter().flat_map(|one| leaves(name, one)).collect()
+            for one in all {
+                visit_leaves(name, one, visit);
+            }
         }
-        value if value.is_unknown() || is_zero(value) => Vec::new(),
-        Value::String(text) => vec![(name, Value::String(text.trim().to_lowercase()))],
-        value => vec![(name, value.clone())],
+        value if value.is_unknown() || is_zero(value) => {}
+        Value::String(text) => {
+            let folded = Value::String(text.trim().to_lowercase());
+            visit((name, Cow::Owned(folded)));
+        }
+        value => visit((name, Cow::Borrowed(value))),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn rule(name: &str, note: &str) -> Value {
+        Value::object([("name", Value::string(name)), ("note", Value::string(note))])
+    }
+
+    #[test]
+    fn an_element_is_paired_by_its_name_before_its_other_values() {
+        let left = [rule("web", "a"), rule("dns", "b"), rule("new", "c")];
+        let right = [rule("DNS", "a"), rule("web", "b")];
+        assert_eq!(pair(&left, &right), [Some(1), Some(0), None]);
+        assert_eq!(pair(&left, &[]), [None; 3]);
+    }
+
+    #[test]
+    fn equal_elements_keep_their_positions() {
+        let list = [rule("", ""), rule("web", "a"), rule("web", "a")];
+        assert_eq!(pair(&list, &list), [Some(0), Some(1), Some(2)]);
     }
 }

@@ -63,6 +63,10 @@ pub(crate) fn reduce_to_managed_part(
     plan: &Value,
     state: &mut Value,
 ) {
+    let is_subset = |attribute: &Attribute| attribute.sameness() == Equality::Subset;
+    if !memory.is_imported() && !Kind::Object(attributes).has(is_subset) {
+        return;
+    }
     let traversal = Traversal::new(attributes, [plan]);
     traversal.visit(state, |place, value, [planned]| {
         let attribute = place.attribute;

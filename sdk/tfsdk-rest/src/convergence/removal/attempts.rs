@@ -47,8 +47,16 @@ impl Removal<'_> {
     /// The plans to try in turn after the server has rejected the first. A rejection does not name the value, but is
     /// usually about a null, so the next plan replaces only the nulls.
     pub(crate) fn after_rejection(self, plan: &Value) -> Vec<Value> {
+        let mut has_removal = false;
+        let first = self.fill(plan, |removed| {
+            has_removal = true;
+            removed.first_choice()
+        });
+        if !has_removal {
+            return Vec::new();
+        }
         let mut plans = vec![
-            self.first(plan),
+            first,
             self.fill(plan, |removed| removed.choice_without_null()),
             // The rejected request has changed nothing, so the server still has the prior state.
             self.second(plan, self.prior),

@@ -54,7 +54,7 @@ pub(crate) fn mark(
         {
             *planned = Value::Null;
         }
-        descend_if(memory.covers(&place.key))
+        descend_if(memory.covers(&place.key) && !planned.is_wholly_known())
     });
 }
 

@@ -63,7 +63,7 @@ pub(crate) fn restore_unknown_secrets(
         if planned.is_unknown() && has_prior && outlasts_updates(place.attribute) {
             planned.clone_from(prior);
         }
-        descend_if(planned != prior)
+        descend_if(!planned.is_wholly_known())
     });
 }
 
