@@ -35,7 +35,7 @@ fn a_line_is_merged_once_with_its_reason_and_shows_its_effect_and_its_question()
     assert_has(
         &printed,
         &[
-            "resources.oven.then:",
+            "mapping.yaml now has the line\n",
             "+ POST /ovens/{id}/warm",
             "[value.reset/heat]",
         ],
@@ -58,7 +58,7 @@ fn a_line_repeats_no_question_and_no_warning_that_it_has_not_caused() {
     assert_has(&set(&project, &[idle], 0).err, &["`order`"]);
     let line = "resources: {oven: {attributes: {name: {replace: true}}}}";
     let Printed { out, err } = set(&project, &[line], 0);
-    assert_has(&out, &["forces replacement"]);
+    assert_has(&out, &["attribute name\n  + …; forces replacement\n"]);
     assert!(
         !out.contains("new question") && !err.contains("warning"),
         "{out}{err}"

@@ -83,7 +83,7 @@ impl Guesses {
             "a made-up value for these. Add the rule if the server takes only certain values";
         section_text(targets, &self.targets)
             + &section_text(&format!("Each create gets {values}"), &self.required)
-            + &section_text(&format!("Later steps get {values}"), &self.optional)
+            + &section_text(&format!("Updates get {values}"), &self.optional)
     }
 }
 

@@ -13,6 +13,12 @@ use std::collections::{HashMap, HashSet};
 /// The start of the names of fields of the model, each with the start of the keys of the rows that state them.
 const STATED_BY_ROWS: [(&str, &str); 2] = [("jq.", "jq "), ("mapping.sets.", "then ")];
 
+/// Stands for the clauses that have not changed.
+pub const GAP: &str = "…";
+
+/// The fields of the state upgrades, whose steps mean nothing to a reader.
+const UPGRADES: &str = "state.upgrades.";
+
 pub fn lines(changes: &[Change]) -> Vec<Line> {
     let mut lines = Vec::new();
     for group in groups(changes) {
@@ -135,7 +141,10 @@ fn modification(change: &Change, row: &str, before: &str, now: &str) -> Vec<Stri
     let row = row.to_owned();
     if is_reworded(change) {
         let [removed, added] = difference(before, now);
-        return vec![row, format!("  - {removed}"), format!("  + {added}")];
+        let sides = [('-', removed), ('+', added)].into_iter();
+        let sides = sides.filter(|(_, text)| text != GAP);
+        let sides = sides.map(|(sign, text)| format!("  {sign} {text}"));
+        return std::iter::once(row).chain(sides).collect();
     }
     let cause = if change.decision && change.fields.is_empty() {
         "a nested attribute or a hidden value has changed"
@@ -150,7 +159,11 @@ fn modification(change: &Change, row: &str, before: &str, now: &str) -> Vec<Stri
 /// What no text shows: `connection.retries: 5 -> 0; connection.timeout: (default) -> 10`
 fn fields(changes: &[FieldChange]) -> Option<String> {
     const MOST: usize = 12;
-    let mut shown = Vec::from_iter(changes.iter().take(MOST).map(field));
+    let (upgrades, changes): (Vec<_>, Vec<_>) = changes.iter().partition(|one| one.field.starts_with(UPGRADES));
+    let mut shown = Vec::from_iter(changes.iter().take(MOST).map(|one| field(one)));
+    if !upgrades.is_empty() {
+        shown.push("the upgrade of existing states has changed".to_owned());
+    }
     if changes.len() > MOST {
         shown.push(format!(
             "{} more, which `--format json` has",
@@ -215,7 +228,6 @@ fn clauses(statement: &str) -> Vec<&str> {
 
 /// Leaves out each clause that `other` has between the same neighbours. `None` if that leaves nothing.
 fn without_common(clauses: &[&str], other: &[&str]) -> Option<String> {
-    const GAP: &str = "…";
     let common: HashSet<_> = (0..other.len())
         .map(|index| with_neighbours(other, index))
         .collect();

@@ -7,6 +7,8 @@ mod changes;
 mod outline;
 mod quotes;
 
+pub(crate) use changes::GAP;
+
 use crate::row::Detail;
 use crate::sheet::{Sheet, SheetKind, State};
 use gen_lower::report::one_line;

@@ -9,7 +9,7 @@ use crate::row::{Detail, Row};
 use crate::sheet::{Sheet, SheetKind, State};
 use gen_lower::report::one_line;
 use serde::Serialize;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 /// The sheets of a check, by the names that users give them.
 #[derive(Debug, Default, Serialize)]
@@ -22,6 +22,9 @@ pub struct Verdict {
     pub removed: Vec<String>,
     pub not_covered: NotCovered,
     pub(super) changes: BTreeMap<String, Vec<Change>>,
+    /// The clauses of the changed rows that a brief sheet lacks. Only the verdict of an edit has them.
+    #[serde(skip)]
+    pub(super) fine_print: BTreeSet<String>,
 }
 
 /// What may change without failing the check.

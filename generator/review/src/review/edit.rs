@@ -2,11 +2,15 @@
 
 use super::{Review, Subject, Verdict};
 use crate::decisions::{Definition, Managed, Unmanaged};
+use crate::print::GAP;
 use crate::record::{Change, Record};
-use crate::row::Label;
+use crate::row::{Detail, Label};
 use gen_lower::report::Analysis;
 use gen_model::model::Provider;
 use std::collections::BTreeSet;
+
+/// The most sheets whose fine print is looked up. A brief report shows fewer.
+const MOST_SHORTENED: usize = 5;
 
 impl Verdict {
     /// The sheets of the types that differ, checked against those before.
@@ -14,19 +18,29 @@ impl Verdict {
         let subjects = differing(&before.model, &after.model);
         let (empty, proven) = (Record::default(), BTreeSet::new());
         let record = Review::new(before, &empty, &proven).accepting(&subjects);
-        Review::new(after, &record, &proven).verdict(Some(&subjects))
+        let review = Review::new(after, &record, &proven);
+        let mut verdict = review.verdict(Some(&subjects));
+        for review in [&Review::new(before, &empty, &proven), &review] {
+            let changed = verdict.changed.iter().filter_map(|name| review.managed(name));
+            let rows = changed.take(MOST_SHORTENED).flat_map(|one| review.rows(one, Detail::Brief));
+            verdict.fine_print.extend(rows.flat_map(|row| row.fine_print));
+        }
+        verdict
     }
 
-    /// Keeps the first `most` changes of each sheet that its users notice, without quotes and fields of the model. Returns
-    /// how many others of that kind it has dropped.
-    pub fn shorten(&mut self, most: usize) -> usize {
+    /// Keeps the first `most` changes of each sheet that its users notice, each with only the clauses that differ.
+    /// Returns how many others of that kind it has dropped. The sample requests of `sampled` show its new follow-ups.
+    pub fn shorten(&mut self, most: usize, sampled: Option<&str>) -> usize {
         let mut dropped = 0;
-        for changes in self.changes.values_mut() {
+        for (name, changes) in &mut self.changes {
             // What no row states is shown only if it is all that has changed.
             if changes.iter().any(is_stated) {
                 changes.retain(is_stated);
             }
             changes.retain(|change| change.decision);
+            if sampled == Some(name.as_str()) {
+                changes.retain(|change| change.before.is_some() || label(change) != <&str>::from(Label::Then));
+            }
             dropped += changes.len().saturating_sub(most);
             changes.truncate(most);
             for change in changes {
@@ -34,6 +48,7 @@ impl Verdict {
                 change.removed_sentences.clear();
                 if is_stated(change) {
                     change.fields.clear();
+                    keep_differing_clauses(change, &self.fine_print);
                 }
             }
         }
@@ -43,13 +58,37 @@ impl Verdict {
     }
 }
 
+/// Makes `…; forces replacement` and `…` of `string, required; forces replacement` and `string, required`.
+fn keep_differing_clauses(change: &mut Change, fine_print: &BTreeSet<String>) {
+    let clauses = |text: &Option<String>| {
+        let all = text.iter().flat_map(|text| text.split("; "));
+        Vec::from_iter(all.filter(|one| !fine_print.contains(*one)).map(str::to_owned))
+    };
+    let (before, now) = (clauses(&change.before), clauses(&change.now));
+    let only_in = |own: &[String], other: &[String]| {
+        let (common, differing): (Vec<_>, Vec<_>) = own.iter().partition(|one| other.contains(one));
+        let gap = (!common.is_empty()).then_some(GAP);
+        let differing = differing.into_iter().map(String::as_str);
+        Vec::from_iter(gap.into_iter().chain(differing)).join("; ")
+    };
+    let (removed, added) = (only_in(&before, &now), only_in(&now, &before));
+    // Otherwise only the fine print or the order has changed.
+    if removed != added {
+        change.before = change.before.take().and(Some(removed));
+        change.now = change.now.take().and(Some(added));
+    }
+}
+
+fn label(change: &Change) -> &str {
+    change.row.split([' ', '.']).next().unwrap_or_default()
+}
+
 /// Whether the texts of a row show a decision about the type itself, not one about its data sources.
 fn is_stated(change: &Change) -> bool {
     let texts = [&change.before, &change.now].map(|text| text.as_deref().unwrap_or_default());
-    let label = change.row.split([' ', '.']).next().unwrap_or_default();
     let is_secondary = [Label::Unused, Label::Dropped]
         .map(<&str>::from)
-        .contains(&label);
+        .contains(&label(change));
     change.decision && texts[0] != texts[1] && !is_secondary && !change.row.starts_with("data.")
 }
 

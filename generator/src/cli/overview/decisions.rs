@@ -89,14 +89,22 @@ fn questions(overview: &Overview<'_>) -> Vec<Decision> {
     } else {
         MOST_QUESTIONS
     };
-    let shown = overview.questions.iter().take(most);
-    let mut all = Vec::from_iter(shown.map(|entry| question(overview, entry)));
-    all.extend(more_questions(overview, &overview.questions[all.len()..]));
+    // A reviewer has seen the questions of an accepted sheet.
+    let is_unseen = |entry: &&Entry| {
+        let is_accepted = |name: &String| overview.settled.accepted.contains(short(overview.model, name));
+        overview.is_verbose || entry.resources.is_empty() || !entry.resources.iter().all(is_accepted)
+    };
+    let (mut shown, seen): (Vec<_>, Vec<_>) = overview.questions.iter().partition(is_unseen);
+    let mut hidden = shown.split_off(most.min(shown.len()));
+    hidden.extend(seen);
+    let mut all = Vec::from_iter(shown.iter().map(|entry| question(overview, entry)));
+    let noun = if all.is_empty() { "open question" } else { "more question" };
+    all.extend(more_questions(overview, &hidden, noun));
     all
 }
 
 /// Names the resources of the `hidden` questions, whose sheets have them.
-fn more_questions(overview: &Overview<'_>, hidden: &[Entry]) -> Option<Decision> {
+fn more_questions(overview: &Overview<'_>, hidden: &[&Entry], noun: &str) -> Option<Decision> {
     let first = hidden.first()?;
     let mut names = Vec::new();
     for entry in hidden {
@@ -109,7 +117,7 @@ fn more_questions(overview: &Overview<'_>, hidden: &[Entry]) -> Option<Decision>
     Some(Decision {
         text: format!(
             "{}, about {}.",
-            report::count(hidden.len(), "more question"),
+            report::count(hidden.len(), noun),
             first_of(&names, MOST_NAMES)
         ),
         help: review(overview, first.resources.first().map(String::as_str)),

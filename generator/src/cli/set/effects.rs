@@ -53,7 +53,8 @@ impl Effects {
         let mut hidden = if is_verbose {
             0
         } else {
-            verdict.shorten(MOST_CHANGES)
+            let sampled = self.requests.first().map(|one| one.name.as_str());
+            verdict.shorten(MOST_CHANGES, sampled)
         };
         let mut sections = Vec::from_iter(list("new", &self.added));
         sections.extend(list("no longer generated", &self.removed));
@@ -65,7 +66,7 @@ impl Effects {
             "also changed",
             verdict.changed.get(most(MOST_SHEETS)..).unwrap_or_default(),
         ));
-        if sections.is_empty() {
+        if sections.is_empty() && self.requests.is_empty() {
             sections.push("No sheet of the review changes.\n".to_owned());
         }
         // A rule changes the requests of its resources alike.
@@ -77,7 +78,7 @@ impl Effects {
         );
         hidden += self.requests.len().saturating_sub(most(1));
         let questions = self.questions.iter().take(most(MOST_QUESTIONS));
-        sections.extend(questions.map(|one| format!("new question: {}\n", one.text().join("\n"))));
+        sections.extend(questions.map(|one| question(one, is_verbose)));
         hidden += self.questions.len().saturating_sub(most(MOST_QUESTIONS));
         if hidden > 0 {
             let count = report::count(hidden, "more change");
@@ -95,6 +96,17 @@ impl Effects {
         result["questions"] = json!(self.questions);
         result
     }
+}
+
+/// `gen review` has the place, the dismissal and what follows from each answer.
+fn question(entry: &Entry, is_verbose: bool) -> String {
+    let mut lines = entry.text();
+    if !is_verbose {
+        lines.truncate(1);
+        let repairs = entry.repair.iter();
+        lines.extend(repairs.map(|line| format!("  repair  {}", one_line(line))));
+    }
+    format!("new question: {}\n", lines.join("\n"))
 }
 
 /// As a configuration addresses them.

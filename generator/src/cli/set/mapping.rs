@@ -234,7 +234,12 @@ impl<'a> MappingEditor<'a> {
     fn print(&self, merged: &Merged, effects: Effects, is_written: bool) {
         match self.input.format {
             Format::Json => report::json(&effects.add_to(merged.to_json(is_written))),
-            _ => report::out(&(merged.describe(is_written) + &effects.text(self.input.verbose))),
+            _ => {
+                let is_verbose = self.input.verbose;
+                // The lines of an answer are not the user's own.
+                let is_complete = is_verbose || self.earlier.is_some();
+                report::out(&(merged.describe(is_written, is_complete) + &effects.text(is_verbose)));
+            }
         }
     }
 }

@@ -177,17 +177,22 @@ impl Merged {
         whole_file::write_all(&files).map_err(failed)
     }
 
-    pub fn describe(&self, is_written: bool) -> String {
+    /// Without `is_complete` it lists only the values that the lines have replaced.
+    pub fn describe(&self, is_written: bool, is_complete: bool) -> String {
         if self.is_unchanged() {
             return format!("{} says that already\n", one_line(&self.main.name()));
         }
         let verb = if is_written { "now has" } else { "would have" };
         let mut text = String::new();
         for file in self.changed_files() {
-            text += &format!("{} {verb}:\n", one_line(&file.name()));
-            for change in &file.changes {
-                text += &format!("  {}\n", one_line(&change.describe()));
-            }
+            let listed = file.changes.iter().filter(|change| is_complete || change.before != Tree::Null);
+            let listed = String::from_iter(listed.map(|one| format!("  {}\n", one_line(&one.describe()))));
+            let name = one_line(&file.name());
+            text += &match (is_complete, listed.is_empty()) {
+                (true, _) => format!("{name} {verb}:\n{listed}"),
+                (false, true) => format!("{name} {verb} the line\n"),
+                (false, false) => format!("{name} {verb} the line, which changes:\n{listed}"),
+            };
         }
         text
     }

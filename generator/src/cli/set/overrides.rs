@@ -38,7 +38,7 @@ pub fn set(
     }
     match input.format {
         Format::Json => report::json(&merged.to_json(writes)),
-        _ => report::out(&merged.describe(writes)),
+        _ => report::out(&merged.describe(writes, true)),
     }
     Ok(DONE)
 }

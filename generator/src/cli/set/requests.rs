@@ -9,6 +9,7 @@
 //! ```
 
 use crate::cli::explain::requests::{Step, Walkthrough};
+use crate::cli::overview::short;
 use crate::model::Provider;
 use crate::report::one_line;
 use serde::Serialize;
@@ -20,11 +21,14 @@ const MOST_RESOURCES: usize = 5;
 /// Of a longer body, only the values that differ are shown.
 const LONGEST_BODY: usize = 80;
 /// The most characters of a request that are printed without `--verbose`.
-const LONGEST_LINE: usize = 240;
+const LONGEST_LINE: usize = 160;
 
 #[derive(Serialize)]
 pub struct Changed {
     resource: String,
+    /// Without the provider's.
+    #[serde(skip)]
+    pub name: String,
     steps: Vec<ChangedStep>,
 }
 
@@ -43,6 +47,7 @@ pub fn between(before: &Provider, after: &Provider) -> Vec<Changed> {
         let [old, new] = [before, after].map(|model| Walkthrough::of_resource(model, name));
         Changed {
             resource: name.clone(),
+            name: short(after, name).to_owned(),
             steps: compare(old.steps(), new.steps()),
         }
     });
@@ -128,13 +133,16 @@ impl Changed {
             Some((end, _)) if !is_verbose => one_line(&request[..end]) + "…",
             _ => one_line(request),
         };
+        let mut previous = None;
         for ChangedStep {
             step,
             before,
             after,
         } in &self.steps
         {
-            text += &format!("  {step}\n");
+            if previous.replace(step) != Some(step) {
+                text += &format!("  {step}\n");
+            }
             for (sign, request) in [('-', before), ('+', after)] {
                 text.extend(
                     request
