@@ -99,7 +99,7 @@ fn files_of(name: &str) -> (String, FileSet) {
         model,
         ..
     } = analysis.unwrap_or_else(|_| panic!("{name}"));
-    let questions = gen_review::findings::open(&api, &mapping, &model);
+    let questions = gen_review::findings::open(&api, &mapping, &model, &Sink::default());
     let bundled = mock_moves::add_to_text(test_document(&api, files::MARKER), &model);
     let bundled = Descriptions::for_tests(&mapping, &model, &questions).add_to_text(bundled);
     let folder = format!("terraform-provider-{}", model.name.replace('_', "-"));

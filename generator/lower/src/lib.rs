@@ -57,14 +57,14 @@ pub fn understand(
 }
 
 /// Like [`understand`], without the types that stay with an `old` provider. It shows the API to `inspect`, and then the
-/// lowered model to `review`, before the API is freed.
+/// lowered model with its diagnostics to `review`, before the API is freed.
 pub fn understand_reviewed(
     sources: Sources,
     inputs: &Inputs,
     old: Option<&OldTypes>,
     sink: &mut Sink,
     inspect: impl FnOnce(&openapi::Api, &mapping::Mapping),
-    review: impl FnOnce(&openapi::Api, &mapping::Mapping, &model::Provider),
+    review: impl FnOnce(&openapi::Api, &mapping::Mapping, (&model::Provider, &Sink)),
 ) -> (Sources, Result<model::Provider, Stopped>) {
     let (api, mut mapping) = match load(sources, inputs, sink) {
         Ok(loaded) => loaded,
@@ -76,7 +76,7 @@ pub fn understand_reviewed(
         old.remove_from(&mut lowered.0, &mut mapping, sink);
     }
     if !sink.has_errors() {
-        review(&api, &mapping, &lowered.0);
+        review(&api, &mapping, (&lowered.0, &*sink));
     }
     // Free the documents' trees first: deduplicating nested objects needs that memory.
     let documents = api.documents.clone();

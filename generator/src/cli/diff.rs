@@ -294,7 +294,7 @@ fn load_old(path: &Path, input: &InputArguments) -> Option<OldSide> {
 fn load_new(arguments: &DiffArguments, lock: &Lock, reviews: &mut Reviews) -> Option<NewSide> {
     let input = &arguments.input;
     let Some(path) = &arguments.new else {
-        let compare = &mut |api: &_, _: &_, model: &_| reviews.compare(api, model);
+        let compare = &mut |api: &_, _: &_, (model, _): (&_, &_)| reviews.compare(api, model);
         let input::Understood { model, old, .. } =
             input::understand_comparing(input, lock, compare)?;
         return Some(NewSide { model, old });

@@ -29,8 +29,8 @@ pub struct Understood {
     pub warnings: Warnings,
 }
 
-/// Sees the API with the mapping and the lowered model.
-type Review<'a> = &'a mut dyn FnMut(&crate::openapi::Api, &mapping::Mapping, &Provider);
+/// Sees the API with the mapping, the lowered model and its diagnostics.
+type Review<'a> = &'a mut dyn FnMut(&crate::openapi::Api, &mapping::Mapping, (&Provider, &Sink));
 
 /// What a provider is named after.
 pub struct Named {
@@ -150,11 +150,11 @@ fn run(
         types.as_ref(),
         &mut sink,
         inspect,
-        |api, mapping, model| {
+        |api, mapping, (model, warned)| {
             if input.strict {
-                findings = gen_review::findings::warnings(api, mapping, model);
+                findings = gen_review::findings::warnings(api, mapping, model, warned);
             }
-            review(api, mapping, model);
+            review(api, mapping, (model, warned));
         },
     );
     drop(progress);
@@ -301,7 +301,7 @@ fn attempt(
             ..
         }) = &analysis
     {
-        for warning in gen_review::findings::warnings(api, mapping, model) {
+        for warning in gen_review::findings::warnings(api, mapping, model, &sink) {
             sink.push(warning);
         }
     }

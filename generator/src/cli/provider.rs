@@ -71,14 +71,15 @@ fn generate_once(
                     .tests
                     .then(|| test_document(api, files::MARKER));
             },
-            &mut |api, mapping, model| {
-                questions = gen_review::findings::open(api, mapping, model);
+            &mut |api, mapping, (model, warned)| {
+                questions = gen_review::findings::open(api, mapping, model, warned);
                 if arguments.input.format == Format::Json {
                     findings = gen_review::findings::tally(api, mapping, model).findings;
                 }
                 reviews.compare(api, model);
                 settled = Settled::new(mapping, reviews.accepted(model));
                 described = Descriptions::for_tests(mapping, model, &questions);
+                questions.retain(|question| !question.is_warned);
             },
         ),
     };

@@ -35,6 +35,7 @@ fn question(model: &Provider, warned: &Warned) -> Question {
     let (type_name, message) = (type_name(model, warned), warned.message.clone());
     let topic = kind.map_or(Topic::Guess, Topic::Fault);
     let mut question = Question::new(model, &type_name, warned.fault.id(), topic, message);
+    question.is_warned = true;
     question.position.clone_from(&warned.position);
     if kind.is_none() {
         question.weight = Weight::Evident;

@@ -35,6 +35,9 @@ pub struct Entry {
     pub may_fail_on_mock: bool,
     #[serde(skip)]
     pub is_candidate: bool,
+    /// Whether diagnostics report it for all `resources`.
+    #[serde(skip)]
+    pub is_warned: bool,
 }
 
 impl Entry {
@@ -50,6 +53,7 @@ impl Entry {
             unrepaired: unrepaired.map(|one| one.type_name.clone()).collect(),
             dismissal: lines::dismissal(group),
             outcomes: first.repair.as_ref().and(first.outcomes.clone()),
+            is_warned: group.iter().all(|one| one.is_warned),
             is_candidate: first.topic == Topic::Candidate,
             may_fail_on_mock: matches!(first.repair, Some(Repair::Tasks(_)))
                 || matches!(

@@ -36,7 +36,7 @@ pub use provider::entries as of_provider;
 
 use crate::audit::subject::Subject;
 use crate::audit::{ALL, Audit};
-use crate::diagnostic::{Code, Diagnostic, line_and_column};
+use crate::diagnostic::{Code, Diagnostic, Sink, line_and_column};
 use crate::mapping::Mapping;
 use crate::model::Provider;
 use crate::openapi::Api;
@@ -73,12 +73,12 @@ pub fn tally(api: &Api, mapping: &Mapping, model: &Provider) -> Tally {
     }
 }
 
-/// The warnings by which the open questions of the audit fail `--strict`.
-pub fn warnings(api: &Api, mapping: &Mapping, model: &Provider) -> Vec<Diagnostic> {
-    let all = of_types((api, mapping), model, &[], &|_| true);
+/// The warnings by which the open questions of the audit fail `--strict`, unless `warned` has one for them.
+pub fn warnings(api: &Api, mapping: &Mapping, model: &Provider, warned: &Sink) -> Vec<Diagnostic> {
+    let all = of_types((api, mapping), model, warned.diagnostics(), &|_| true);
     let open = all
         .iter()
-        .filter(|one| one.is_finding && is_asked(one) && !one.is_answered(mapping));
+        .filter(|one| one.is_finding && !one.is_warned && is_asked(one) && !one.is_answered(mapping));
     let warnings = grouped(open).into_iter().map(|group| {
         let entry = Entry::of(&group);
         let names = entry::names(&entry.resources);

@@ -38,6 +38,8 @@ pub struct Question {
     pub weight: Weight,
     /// Whether the audit has found it. Only those fail `--strict`, and explain failures on the mock.
     pub is_finding: bool,
+    /// Whether a diagnostic reports it too, so that a command which prints diagnostics must not repeat it.
+    pub is_warned: bool,
     /// Whether only structure suggests it.
     pub is_suspected: bool,
     pub message: String,
@@ -65,6 +67,7 @@ impl Question {
             topic,
             weight: Weight::Question,
             is_finding: false,
+            is_warned: false,
             is_suspected: false,
             message: text,
             outcomes: None,
@@ -107,6 +110,7 @@ impl Question {
             self.aliases.push(other.id);
         }
         self.aliases.extend(other.aliases);
+        self.is_warned |= other.is_warned;
         for attempt in other.attempts {
             if !self.attempts.contains(&attempt) {
                 self.attempts.push(attempt);

@@ -39,6 +39,8 @@ pub fn add(subject: &Subject<'_>, own: &mut Vec<Question>) {
         question.is_finding |= other.is_finding;
         question.absorb(Question {
             attempts: Vec::new(),
+            // The warning of a missing id does not name the task.
+            is_warned: false,
             ..other
         });
     }

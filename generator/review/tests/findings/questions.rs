@@ -10,7 +10,7 @@ fn ask(document: &Value, mapping: &str) -> (Findings, Vec<Code>) {
     let mapping = patched(&json!({"version": 5}), &line(mapping));
     let mut sink = Sink::default();
     let analysis = analyse_into(document, &mapping, &mut sink).unwrap();
-    let strict = warnings(&analysis.api, &analysis.mapping, &analysis.model);
+    let strict = warnings(&analysis.api, &analysis.mapping, &analysis.model, &sink);
     let codes = sink.diagnostics().iter().chain(&strict).map(|one| one.code);
     (Findings::new(&analysis), codes.collect())
 }
@@ -61,7 +61,7 @@ fn a_missing_key_is_one_question_whose_dismissal_ends_its_warning() {
     let document = kilns("{paths: {/kilns: {post: {responses: {'201': {content: null}}}}}}");
     let (findings, codes) = ask(&document, "{}");
     assert_eq!(ids(&findings.entries()), ["key.missing/id"]);
-    assert_eq!(codes, [Code::IdUntold, Code::Lint]);
+    assert_eq!(codes, [Code::IdUntold]);
     assert_settled(&document, &findings.entries()[0].dismissal);
 }
 
