@@ -76,7 +76,7 @@ fn spaced(text: &str) -> String {
 
 fn has_phrase(spaced: &str, phrases: &str) -> bool {
     let mut phrases = phrases.split(", ");
-    phrases.any(|phrase| spaced.contains(&format!(" {phrase} ")))
+    phrases.any(|phrase| spaced.contains(phrase) && spaced.contains(&format!(" {phrase} ")))
 }
 
 /// Whether the description suggests that a client may choose the value, at least sometimes.
@@ -87,9 +87,12 @@ pub fn leaves_choice(description: &str) -> bool {
 /// Whether the description says that only the server sets the value.
 pub fn is_set_by_server(description: &str) -> bool {
     let text = spaced(description);
-    let mut clauses = description.split(['.', ';', '(', ')', '[', ']']);
+    let has_clause = |claim: &&str| {
+        let mut clauses = description.split(['.', ';', '(', ')', '[', ']']);
+        text.contains(claim) && clauses.any(|clause| spaced(clause).trim() == *claim)
+    };
     let is_claimed = has_phrase(&text, server_values::SET_BY_SERVER_PHRASES)
-        || clauses.any(|clause| server_values::READ_ONLY_CLAUSES.contains(&spaced(clause).trim()));
+        || server_values::READ_ONLY_CLAUSES.iter().any(has_clause);
     // "ro (read-only) or rw (read-write)" lists values.
     is_claimed && !has_phrase(&text, "write") && !leaves_choice(description)
 }
