@@ -76,9 +76,9 @@ pub fn tally(api: &Api, mapping: &Mapping, model: &Provider) -> Tally {
 /// The warnings by which the open questions of the audit fail `--strict`, unless `warned` has one for them.
 pub fn warnings(api: &Api, mapping: &Mapping, model: &Provider, warned: &Sink) -> Vec<Diagnostic> {
     let all = of_types((api, mapping), model, warned.diagnostics(), &|_| true);
-    let open = all
-        .iter()
-        .filter(|one| one.is_finding && !one.is_warned && is_asked(one) && !one.is_answered(mapping));
+    let open = all.iter().filter(|one| {
+        one.is_finding && !one.is_warned && is_asked(one) && !one.is_answered(mapping)
+    });
     let warnings = grouped(open).into_iter().map(|group| {
         let entry = Entry::of(&group);
         let names = entry::names(&entry.resources);

@@ -9,7 +9,9 @@ use crate::openapi::Api;
 /// The questions about the provider and its types, the worst first, apart from those that only the diagnostics in `warned` ask.
 pub fn open(api: &Api, mapping: &Mapping, model: &Provider, warned: &Sink) -> Vec<Entry> {
     let mut all = of_types((api, mapping), model, warned.diagnostics(), &|_| true);
-    all.retain(|one| is_asked(one) && !one.is_answered(mapping) && (one.is_finding || !one.is_warned));
+    all.retain(|one| {
+        is_asked(one) && !one.is_answered(mapping) && (one.is_finding || !one.is_warned)
+    });
     let mut entries = Vec::from_iter(grouped(all.iter()).iter().map(|group| Entry::of(group)));
     entries.extend(provider::unlocated_entries(api, mapping, model));
     entries

@@ -159,7 +159,9 @@ fn modification(change: &Change, row: &str, before: &str, now: &str) -> Vec<Stri
 /// What no text shows: `connection.retries: 5 -> 0; connection.timeout: (default) -> 10`
 fn fields(changes: &[FieldChange]) -> Option<String> {
     const MOST: usize = 12;
-    let (upgrades, changes): (Vec<_>, Vec<_>) = changes.iter().partition(|one| one.field.starts_with(UPGRADES));
+    let (upgrades, changes): (Vec<_>, Vec<_>) = changes
+        .iter()
+        .partition(|one| one.field.starts_with(UPGRADES));
     let mut shown = Vec::from_iter(changes.iter().take(MOST).map(|one| field(one)));
     if !upgrades.is_empty() {
         shown.push("the upgrade of existing states has changed".to_owned());

@@ -21,9 +21,16 @@ impl Verdict {
         let review = Review::new(after, &record, &proven);
         let mut verdict = review.verdict(Some(&subjects));
         for review in [&Review::new(before, &empty, &proven), &review] {
-            let changed = verdict.changed.iter().filter_map(|name| review.managed(name));
-            let rows = changed.take(MOST_SHORTENED).flat_map(|one| review.rows(one, Detail::Brief));
-            verdict.fine_print.extend(rows.flat_map(|row| row.fine_print));
+            let changed = verdict
+                .changed
+                .iter()
+                .filter_map(|name| review.managed(name));
+            let rows = changed
+                .take(MOST_SHORTENED)
+                .flat_map(|one| review.rows(one, Detail::Brief));
+            verdict
+                .fine_print
+                .extend(rows.flat_map(|row| row.fine_print));
         }
         verdict
     }
@@ -39,7 +46,9 @@ impl Verdict {
             }
             changes.retain(|change| change.decision);
             if sampled == Some(name.as_str()) {
-                changes.retain(|change| change.before.is_some() || label(change) != <&str>::from(Label::Then));
+                changes.retain(|change| {
+                    change.before.is_some() || label(change) != <&str>::from(Label::Then)
+                });
             }
             dropped += changes.len().saturating_sub(most);
             changes.truncate(most);
@@ -62,7 +71,10 @@ impl Verdict {
 fn keep_differing_clauses(change: &mut Change, fine_print: &BTreeSet<String>) {
     let clauses = |text: &Option<String>| {
         let all = text.iter().flat_map(|text| text.split("; "));
-        Vec::from_iter(all.filter(|one| !fine_print.contains(*one)).map(str::to_owned))
+        Vec::from_iter(
+            all.filter(|one| !fine_print.contains(*one))
+                .map(str::to_owned),
+        )
     };
     let (before, now) = (clauses(&change.before), clauses(&change.now));
     let only_in = |own: &[String], other: &[String]| {

@@ -190,7 +190,12 @@ fn a_finding_is_a_warning_for_strict_until_it_is_dismissed() {
     let document = two_resources("{zone: {type: string, description: It cannot be changed.}}");
     let messages = |mapping| {
         let analysis = try_analyse(&document, &line(mapping)).unwrap();
-        let all = warnings(&analysis.api, &analysis.mapping, &analysis.model, &Default::default());
+        let all = warnings(
+            &analysis.api,
+            &analysis.mapping,
+            &analysis.model,
+            &Default::default(),
+        );
         Vec::from_iter(all.into_iter().map(|one| one.message))
     };
     assert_eq!(

@@ -179,7 +179,12 @@ fn a_suspicion_fails_strict() {
     for document in documents {
         let analysis = try_analyse(&document, &json!({})).unwrap();
         assert_eq!(Findings::new(&analysis).entries().len(), 1);
-        let strict = warnings(&analysis.api, &analysis.mapping, &analysis.model, &Default::default());
+        let strict = warnings(
+            &analysis.api,
+            &analysis.mapping,
+            &analysis.model,
+            &Default::default(),
+        );
         assert_eq!(strict.len(), 1, "{strict:?}");
     }
 }

@@ -91,14 +91,25 @@ fn questions(overview: &Overview<'_>) -> Vec<Decision> {
     };
     // A reviewer has seen the questions of an accepted sheet.
     let is_unseen = |entry: &&Entry| {
-        let is_accepted = |name: &String| overview.settled.accepted.contains(short(overview.model, name));
-        overview.is_verbose || entry.resources.is_empty() || !entry.resources.iter().all(is_accepted)
+        let is_accepted = |name: &String| {
+            overview
+                .settled
+                .accepted
+                .contains(short(overview.model, name))
+        };
+        overview.is_verbose
+            || entry.resources.is_empty()
+            || !entry.resources.iter().all(is_accepted)
     };
     let (mut shown, seen): (Vec<_>, Vec<_>) = overview.questions.iter().partition(is_unseen);
     let mut hidden = shown.split_off(most.min(shown.len()));
     hidden.extend(seen);
     let mut all = Vec::from_iter(shown.iter().map(|entry| question(overview, entry)));
-    let noun = if all.is_empty() { "open question" } else { "more question" };
+    let noun = if all.is_empty() {
+        "open question"
+    } else {
+        "more question"
+    };
     all.extend(more_questions(overview, &hidden, noun));
     all
 }

@@ -238,7 +238,9 @@ impl<'a> MappingEditor<'a> {
                 let is_verbose = self.input.verbose;
                 // The lines of an answer are not the user's own.
                 let is_complete = is_verbose || self.earlier.is_some();
-                report::out(&(merged.describe(is_written, is_complete) + &effects.text(is_verbose)));
+                report::out(
+                    &(merged.describe(is_written, is_complete) + &effects.text(is_verbose)),
+                );
             }
         }
     }

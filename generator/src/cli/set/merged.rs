@@ -185,8 +185,12 @@ impl Merged {
         let verb = if is_written { "now has" } else { "would have" };
         let mut text = String::new();
         for file in self.changed_files() {
-            let listed = file.changes.iter().filter(|change| is_complete || change.before != Tree::Null);
-            let listed = String::from_iter(listed.map(|one| format!("  {}\n", one_line(&one.describe()))));
+            let listed = file
+                .changes
+                .iter()
+                .filter(|change| is_complete || change.before != Tree::Null);
+            let listed =
+                String::from_iter(listed.map(|one| format!("  {}\n", one_line(&one.describe()))));
             let name = one_line(&file.name());
             text += &match (is_complete, listed.is_empty()) {
                 (true, _) => format!("{name} {verb}:\n{listed}"),

@@ -57,7 +57,9 @@ impl Settings<'_> {
     /// The combined entry of one attribute, on which the other attributes of the root have no effect.
     fn entry_for(&self, attributes: &AttributeMap, address: &str) -> Option<AttributeMapping> {
         let root = address.split('.').next().unwrap_or(address);
-        let own = attributes.get(root).map(|own| (root.to_owned(), own.clone()));
+        let own = attributes
+            .get(root)
+            .map(|own| (root.to_owned(), own.clone()));
         self.entries_of(attributes, &AttributeMap::from_iter(own))
             .remove(address)
     }
