@@ -182,7 +182,10 @@ fn an_object_without_a_name_is_named_by_what_finds_it() {
     let document = DOCUMENT.replacen("[name]", "[username]", 1);
     club.project.write(
         "openapi.yaml",
-        &document.replacen("name: {type: string}", "username: {type: string}", 1),
+        &document.replace(
+            "name: {type: string}\n        size",
+            "username: {type: string}\n        size",
+        ),
     );
     club.project.write("mapping.yaml", "version: 7");
     club.run("import --type team", 0);

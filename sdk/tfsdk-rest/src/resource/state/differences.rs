@@ -6,7 +6,7 @@
 //! | Another value than the planned one, even a similar one, or still has a removed one | An error |
 //! | No property for a value that it has never shown, or a mask for a removed secret | A warning |
 //! | Another computed value, someone else's change, more than is configured, or a value of another type | A warning |
-//! | The planned elements in its own order | Nothing |
+//! | The planned elements in its own order, or further labels that the provider block ignores | Nothing |
 //!
 //! ```text
 //! Error: The API did not store a value as planned
@@ -21,6 +21,7 @@ use crate::convergence::findings::{Finding, Mismatch, Significance};
 use crate::convergence::{Difference, observations};
 use crate::failure::{Failure, Observation, Trait};
 use crate::resource::update::unconfirmed;
+use crate::resource::wrappers::default_values::differs_only_in_ignored;
 use crate::resource::write;
 use crate::value::secrets::{mask, may_be_secret};
 use crate::value::{Misfit, Resemblance, is_zero};
@@ -36,6 +37,18 @@ pub(super) fn severity(
 ) -> Option<Severity> {
     if written.exchange.client.is_inspected() || misfit_at(difference, misfits).is_some() {
         return Some(Severity::Warning);
+    }
+    let (attributes, objects) = (
+        written.resource.declaration.attributes,
+        [written.content.plan, stored],
+    );
+    if differs_only_in_ignored(
+        attributes,
+        written.exchange.client,
+        &difference.path,
+        objects,
+    ) {
+        return None;
     }
     match difference.significance {
         Significance::Normalisation => None,

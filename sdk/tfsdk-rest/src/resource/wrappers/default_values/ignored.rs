@@ -9,12 +9,14 @@
 //! ```
 
 use super::split::Split;
+use crate::client::Client;
+use crate::declaration::Attribute;
 use crate::failure::Failure;
 use crate::private_state::Record;
 use crate::value::{elements, member, planned_at};
 use tfsdk::resource::{ReadRequest, ReadResponse, Resource, UpdateRequest};
 use tfsdk::value::json::Json;
-use tfsdk::{AttributePath, Diagnostic, Diagnostics, PrivateState, Value};
+use tfsdk::{AttributePath, Diagnostics, PrivateState, Value};
 use tfsdk_conventions::default_values::{
     IGNORED_KEYS, IGNORED_PREFIXES, default_name, ignore_name,
 };
@@ -46,6 +48,25 @@ impl IgnoredKeys {
         self.keys.iter().any(|own| own == key)
             || self.prefixes.iter().any(|own| key.starts_with(own))
     }
+}
+
+/// Whether the difference at `path` is in a collection that the server has `stored` as planned, apart from ignored
+/// entries. A server may add those to a write at once.
+pub(crate) fn differs_only_in_ignored(
+    attributes: &'static [Attribute],
+    client: &Client,
+    path: &AttributePath,
+    [plan, stored]: [&Value; 2],
+) -> bool {
+    client.ignored_entries.keys().any(|address| {
+        let split = Split::new(attributes, address, Some(client));
+        let [plan, stored] = [plan, stored].map(|object| planned_at(object, address));
+        let [own_plan, own_stored] =
+            [plan, stored].map(|all| split.without_ignored(all, &Value::Null));
+        path.starts_with(&split.path())
+            && own_stored != *stored
+            && split.entries.are_same(&own_plan, &own_stored)
+    })
 }
 
 impl Split {
@@ -140,46 +161,6 @@ impl Split {
             );
         }
         record.save(&saved, private);
-    }
-
-    /// Drops the warnings of a write about the collection if it differs from the `written` state only in ignored entries,
-    /// which a server may add at once. That costs a read.
-    pub(super) async fn excuse_ignored(
-        &self,
-        inner: &dyn Resource,
-        written: ReadRequest<'_>,
-        diagnostics: &mut Diagnostics,
-    ) {
-        let path = self.path();
-        let is_about_entries = |one: &Diagnostic| {
-            one.path
-                .as_ref()
-                .is_some_and(|own| own.steps().starts_with(path.steps()))
-        };
-        if self.ignored.is_empty()
-            || diagnostics.has_errors()
-            || !diagnostics.iter().any(is_about_entries)
-        {
-            return;
-        }
-        let prior = &self.declared_state(written.prior);
-        let Ok(current) = self
-            .read_entries(inner, ReadRequest { prior, ..written })
-            .await
-        else {
-            return;
-        };
-        let others = self.without_ignored(&current, &Value::Null);
-        if others != current
-            && self
-                .entries
-                .are_same(&others, planned_at(prior, self.address))
-        {
-            let all = std::mem::take(diagnostics);
-            for other in all.iter().filter(|one| !is_about_entries(one)) {
-                diagnostics.push(other.clone());
-            }
-        }
     }
 
     /// All entries that the object has now; null if it is gone.

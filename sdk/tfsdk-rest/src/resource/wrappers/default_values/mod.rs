@@ -17,6 +17,7 @@ mod plan;
 mod split;
 
 pub(crate) use entries::Entries;
+pub(crate) use ignored::differs_only_in_ignored;
 pub(crate) use split::Split;
 
 use super::forward;
@@ -170,16 +171,6 @@ impl Resource for WithDefaults {
         // Both views have the same attribute paths.
         let keep_paths = |_: &mut Diagnostics| {};
         forward::create(&*self.inner, declared, response, present, keep_paths).await;
-        if let Some(prior) = &response.state().cloned() {
-            let written = ReadRequest {
-                context: request.context,
-                prior,
-                identity: &response.identity,
-            };
-            split
-                .excuse_ignored(&*self.inner, written, &mut response.diagnostics)
-                .await;
-        }
     }
 
     async fn read(&self, request: ReadRequest<'_>, response: &mut ReadResponse) {
@@ -210,14 +201,6 @@ impl Resource for WithDefaults {
             true => split.presented(state, request.prior),
             false => split.as_planned(state, request.plan),
         };
-        let written = ReadRequest {
-            context: request.context,
-            prior: &response.state,
-            identity: &response.identity,
-        };
-        split
-            .excuse_ignored(&*self.inner, written, &mut response.diagnostics)
-            .await;
     }
 
     async fn delete(&self, request: DeleteRequest<'_>, response: &mut DeleteResponse) {
