@@ -4,6 +4,8 @@ use super::printed;
 use super::shop::{Call, Response, Shop};
 use super::updates::{entry, vans};
 use serde_json::{Value as Json, json};
+use std::sync::Arc;
+use std::sync::atomic::{AtomicUsize, Ordering};
 
 fn is_write(call: &Call) -> bool {
     ["POST", "PATCH", "PUT"].contains(&call.method)
@@ -127,32 +129,65 @@ fn a_child_must_notice_that_it_has_gone_with_its_parent() {
     shop.assert_untouched();
 }
 
-#[test]
-fn a_parent_that_the_server_keeps_for_its_child_must_stay_in_the_state() {
-    let shop = Shop::start(|call| match call.method == "DELETE" && has_boxes(call) {
-        true => (409, json!({"message": "it has boxes"})),
-        false => call.usual(),
+fn document_conflict(shop: &Shop) {
+    shop.project.edit_document(|document| {
+        document["paths"]["/shelves/{id}"]["delete"]["responses"]["409"] =
+            json!({"description": "It has boxes."})
     });
+}
+
+#[test]
+fn a_server_may_refuse_to_delete_a_parent() {
+    let refusals = Arc::new(AtomicUsize::new(0));
+    let count = refusals.clone();
+    let shop = Shop::start(move |call| {
+        if call.method != "DELETE" || !has_boxes(call) {
+            return call.usual();
+        }
+        count.fetch_add(1, Ordering::Relaxed);
+        (409, json!({"message": "it has boxes"}))
+    });
+    document_conflict(&shop);
     assert_eq!(shop.project.json("box", 0)["passed"], 1);
+    assert_eq!(refusals.load(Ordering::Relaxed), 1);
     shop.assert_untouched();
 }
 
 #[test]
-fn a_parent_that_is_only_marked_as_deleted_outlives_its_child() {
-    let mut has_orphaned = false;
-    let shop = Shop::start(move |call| {
-        let is_shelf = !call.path.contains("/boxes");
-        has_orphaned |= call.method == "DELETE" && has_boxes(call);
-        match call.objects.get_mut(call.path) {
-            _ if has_orphaned => (500, json!({"message": "a box has lost its shelf"})),
-            Some(shelf) if call.method == "DELETE" && is_shelf => {
-                shelf["deleted"] = true.into();
-                (204, Json::Null)
+fn no_child_stays_below_a_deleted_parent() {
+    for is_only_marked in [false, true] {
+        let shop = Shop::start(move |call| {
+            let shelf = call.path.split("/boxes").next().unwrap_or_default();
+            let is_deleted = call
+                .objects
+                .get(shelf)
+                .is_none_or(|one| one["deleted"] == true);
+            match (call.method, shelf == call.path) {
+                (_, false) if is_deleted => (404, json!({"message": "no such shelf"})),
+                ("DELETE", true) if is_only_marked => {
+                    (call.method, call.body) = ("PATCH", json!({"deleted": true}));
+                    call.usual()
+                }
+                ("DELETE", true) if call.objects.remove(shelf).is_some() => (204, Json::Null),
+                _ => call.usual(),
             }
-            _ => call.usual(),
+        });
+        if is_only_marked {
+            document_conflict(&shop);
         }
-    });
-    assert_eq!(shop.project.json("box", 0)["passed"], 1);
+        let output = shop.project.command("box --yes").output().unwrap();
+        let objects = shop.objects();
+        assert!(
+            objects.keys().all(|path| !path.contains("/boxes")),
+            "{}",
+            printed(&output)
+        );
+        assert!(
+            printed(&output).contains("1 passed"),
+            "{}",
+            printed(&output)
+        );
+    }
 }
 
 #[test]

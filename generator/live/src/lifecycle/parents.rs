@@ -6,7 +6,7 @@
 //! ```
 
 use super::Lifecycle;
-use crate::fixture::{Destroyed, Parent, ParentUpdate};
+use crate::fixture::{Destroyed, Parent, ParentUpdate, State};
 use crate::outcome::{Cause, Checked, Failure, Key, Step};
 use crate::server::Lookup;
 use tfsdk_testing::Action;
@@ -85,12 +85,21 @@ impl Lifecycle<'_> {
             if !self.try_begin(Step::Disappears) {
                 return;
             }
+            let state = self.fixture.terraform.state(&self.subject.address);
+            let goes_first = self
+                .fixture
+                .may_hide_child(&parent, &self.subject.marker)
+                .await;
+            if goes_first && !self.discard_subject().await {
+                return;
+            }
             // Once it is gone, no read can show what the removal of earlier objects has done to it.
             if let Some(conflict) = self.fixture.conflict(Step::Remove, &parent.slot).await {
                 return self.outcome.conflicts.push(conflict);
             }
             self.current = None;
             let (step, result) = match self.fixture.destroy_parent(&parent).await {
+                Destroyed::No | Destroyed::OnlyInState if goes_first => return,
                 Destroyed::No => continue,
                 Destroyed::OnlyInState => (
                     Step::Destroy,
@@ -99,7 +108,7 @@ impl Lifecycle<'_> {
                         "that object is still on the server, and no longer in the state",
                     )),
                 ),
-                Destroyed::Yes => (Step::Disappears, self.plan_without_parent().await),
+                Destroyed::Yes => (Step::Disappears, self.plan_without_parent(state).await),
             };
             if let Err(failure) = result {
                 self.blame_destroy(step, &parent, failure);
@@ -108,9 +117,19 @@ impl Lifecycle<'_> {
         }
     }
 
-    /// The subject may have gone with its parent. If it has not, any plan is right that has no error.
-    async fn plan_without_parent(&mut self) -> Checked {
+    /// Returns whether it is gone.
+    async fn discard_subject(&mut self) -> bool {
+        self.fixture.discard(&self.subject.clone()).await;
+        let server = &self.context.server;
+        let index = server.latest(&self.subject.marker);
+        index.is_some_and(|index| !server.object(index).is_alive())
+    }
+
+    /// Plans from the subject's earlier `state`, to which a subject that went first has gone with its parent. If it still
+    /// exists, any plan is right that has no error.
+    async fn plan_without_parent(&mut self, state: State) -> Checked {
         let (address, config) = (&self.subject.address, &self.subject.config);
+        self.fixture.terraform.set_state(address, state);
         let plan = self.fixture.terraform.plan(address, config).await?.plan;
         match self.look().await {
             Lookup::Missing if plan.action != Action::Create => {
