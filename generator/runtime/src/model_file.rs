@@ -1,7 +1,7 @@
 //! The `model.yaml` of a package: a line with a checksum, and the model.
 
 use gen_model::model::{FORMAT_KEY, FORMAT_VERSION, Provider};
-use gen_model::source::{Sources, top_level_value};
+use gen_model::source::{from_yaml, top_level_value};
 use std::fs::File;
 use std::io::{self, BufRead as _, BufReader};
 use std::path::Path;
@@ -74,10 +74,7 @@ fn read(path: &Path) -> Option<Provider> {
         "example" => owner == "Attribute",
         _ => false,
     });
-    let mut model = streamed.or_else(|| {
-        let sources = Sources::default();
-        let number = sources.read_file(path).ok()?;
-        gen_stored::parse(&sources.file(number)).ok()
-    })?;
+    let parsed = || from_yaml::<Provider>(&std::fs::read_to_string(path).ok()?).ok();
+    let mut model = streamed.or_else(parsed)?;
     model.link().ok().map(|()| model)
 }

@@ -182,6 +182,27 @@ fn an_install_has_the_runtime_beside_gen() {
 }
 
 #[test]
+fn cargo_gen_has_cargo_link_the_runtime() {
+    let (project, runtime) = (project(json!({})), build::program("gen-runtime"));
+    project.write(
+        "cargo",
+        &format!("#!/bin/sh\necho \"$*\" >>calls\nln -s {runtime:?} debug\n"),
+    );
+    let script = format!(
+        "mkdir debug; cp \"$GEN\" debug; chmod +x cargo
+        export CARGO=$PWD/cargo CARGO_PKG_NAME=generator
+        debug/gen {INSTALL}; cmp {runtime:?} {INSTALLED}; debug/gen {INSTALL}"
+    );
+    project.shell(&script, 0);
+    // Any other selection than that of the alias would compile the dependencies again.
+    let selection = "--package=generator --features=as-in-tests --bin gen-runtime";
+    assert_eq!(
+        project.read("calls"),
+        format!("build --quiet {selection}\n")
+    );
+}
+
+#[test]
 #[ignore = "needs Terraform"]
 fn a_gen_without_its_runtime_installs_itself_under_the_same_version() {
     let project = project(json!({}));
