@@ -2,7 +2,7 @@
 
 use crate::deferral::Deferred;
 use crate::value::msgpack;
-use crate::{AttributePath, Diagnostic, Diagnostics, Severity, Step, Type, Value};
+use crate::{AttributePath, Diagnostic, Diagnostics, Number, Severity, Step, Type, Value};
 use tfplugin6::proto;
 use tfplugin6::proto::attribute_path::step::Selector;
 use tfplugin6::proto::deferred::Reason;
@@ -114,9 +114,18 @@ fn diagnostic(diagnostic: Diagnostic) -> proto::Diagnostic {
         detail,
         attribute: given
             .as_ref()
-            .map(path)
+            .map(|given| path(&before_literal_key(given)))
             .filter(|path| !path.steps.is_empty()),
     }
+}
+
+/// Cuts a path at a map key that users may have written without quotes, as in `ports = {80 = {…}}`. Terraform crashes when
+/// it looks for the line of such a key.
+fn before_literal_key(path: &AttributePath) -> AttributePath {
+    let is_literal = |key: &str| key.parse::<bool>().is_ok() || Number::parse(key).is_ok();
+    let steps = path.steps().iter();
+    let kept = steps.take_while(|step| !matches!(step, Step::Key(key) if is_literal(key)));
+    kept.fold(AttributePath::root(), |path, step| path.with(step.clone()))
 }
 
 /// Converts `read_resource` to `ReadResource`, the RPC's name in logs.
