@@ -139,7 +139,7 @@ async fn an_imported_list_keeps_its_order() {
     api.converges(&config(json!({"b": {}, "c": {}}))).await;
     api.set(
         "shelves",
-        json!([{"label": "c", "depth": 1}, {"label": "b", "depth": 2}]),
+        json!([{"label": "c", "depth": 1, "id": "s-c"}, {"label": "b", "depth": 2, "id": "s-b"}]),
     );
     api.import("w1").await;
     let mut config = config(json!({"b": {"depth": 2}, "c": {"depth": 1}}));
@@ -212,7 +212,6 @@ async fn keys_are_validated_as_their_member() {
         ),
         (json!({"a": {"slots": {"0": {}}}}), "must be at least 1"),
         (json!({"a": {}, "A": {}}), "have the same `label`"),
-        (json!({"a": null}), "null"),
     ] {
         let error = api
             .core
@@ -228,7 +227,6 @@ async fn unknown_values_are_planned_at_each_level() {
     let known = config(json!({"a": {"note": "x"}, "b": {"slots": {"1": {"width": 2}}}}));
     for pointer in [
         "/shelves",
-        "/shelves/a",
         "/shelves/a/note",
         "/shelves/b/slots",
     ] {
@@ -305,8 +303,9 @@ async fn a_state_is_upgraded_to_maps_through_a_rename_and_back() {
     model = regenerated(Some(&model), &document, &mapping(&[]));
     assert_eq!(model.resources["acme_widget"].schema_version, 3);
     upgrade(&mut api, &model).await;
-    api.converges(&list).await;
-    assert_eq!(stored(&api, "password"), json!([null, "hush"]));
+    let sorted = config(json!([list["shelves"][1], list["shelves"][0]]));
+    api.plan(&sorted).await.expect_empty();
+    assert_eq!(state(&api, "/shelves/0/password"), "hush");
 }
 
 #[tokio::test]

@@ -273,6 +273,8 @@ pub(super) fn attribute(
         "wire" => !old.wire.starts_with(MOVED),
         "plan" => log.kind == "resource" && old.presence == new.presence,
         "returned" => log.kind == "resource",
+        // A change to or from a map is reported as one of the type.
+        "equality" if old.as_map || new.as_map => false,
         "inline" | "whole" => true,
         _ => usage != Usage::Output,
     });

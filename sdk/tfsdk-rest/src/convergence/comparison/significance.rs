@@ -8,6 +8,7 @@
 //! none        [b, a]      [a, b]         Normalisation
 //! ```
 
+use super::lists::repeats_map_key;
 use super::node::Node;
 use super::spelling::{has_same_letters, includes, parsed};
 use super::{Carried, Comparison};
@@ -59,6 +60,9 @@ fn is_computed(node: &Node<'_>) -> bool {
 
 /// Whether `found` has the configured elements, and further ones that the plan does not remove.
 fn has_only_additions(node: &Node<'_>, found: &Value) -> bool {
+    if repeats_map_key(node, found) {
+        return false;
+    }
     let (configured, found) = (elements(node.config), elements(found));
     let is_found = |wanted: &Value| found.iter().any(|element| has_values_of(element, wanted));
     let is_removed = |old: &&Value| !configured.iter().any(|new| has_values_of(old, new));

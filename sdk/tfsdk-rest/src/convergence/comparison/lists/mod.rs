@@ -155,7 +155,7 @@ impl Comparison<'_> {
         let Some(keys) = &list.keys else {
             return Resemblance::Equal;
         };
-        if pairs.extra.is_empty() {
+        if pairs.extra.is_empty() || repeats_map_key(list, list.stored) {
             return Resemblance::Equal;
         }
         // An extra element that resembles a removed one has survived its removal, and is not the server's addition.
@@ -203,6 +203,15 @@ impl Comparison<'_> {
             .filter_map(|(old, on_server)| Some((old, new_positions[(*on_server)?]?)));
         self.moves.record(&keys.old, old_to_new.into_map());
     }
+}
+
+/// Whether Terraform sees `list` as a map, and two elements of `found` have one key. No state can have both.
+pub(super) fn repeats_map_key(list: &Node<'_>, found: &Value) -> bool {
+    let Some(key) = list.attribute.map_key() else {
+        return false;
+    };
+    let keys = elements(found).iter().map(|one| one.attribute(key.name));
+    BTreeSet::from_iter(keys).len() < elements(found).len()
 }
 
 /// A collection of the stored elements at `positions`.
