@@ -225,11 +225,7 @@ async fn keys_are_validated_as_their_member() {
 #[tokio::test]
 async fn unknown_values_are_planned_at_each_level() {
     let known = config(json!({"a": {"note": "x"}, "b": {"slots": {"1": {"width": 2}}}}));
-    for pointer in [
-        "/shelves",
-        "/shelves/a/note",
-        "/shelves/b/slots",
-    ] {
+    for pointer in ["/shelves", "/shelves/a/note", "/shelves/b/slots"] {
         let mut api = served("put", &[SHELVES, SLOTS]).await;
         api.converges(&config(json!({"b": {}}))).await;
         let mut open = known.clone();

@@ -269,10 +269,10 @@ impl<'a> Planner<'a> {
                     false => drop(plan.references.insert(path.clone(), reference)),
                 }
             }
-            None => rule
-                .values
-                .iter_mut()
-                .for_each(|one| values::encode_json(&attribute.kind, one)),
+            None => rule.values.iter_mut().for_each(|one| {
+                attribute.write_as_lists(one);
+                values::encode_json(&attribute.kind, one);
+            }),
         }
         let steps = &["create", "update"][usize::from(!in_create)..];
         for (step, value) in steps.iter().zip(&rule.values) {
