@@ -111,6 +111,7 @@ impl Reads {
     fn call(&mut self, name: &str, arguments: &[Term<&str>], dot: Dot) {
         match (name, arguments) {
             ("true" | "false" | "null" | "empty", []) => {}
+            ("error", [message]) => self.term(message, dot),
             ("any" | "all", [source, condition]) => {
                 self.term(source, dot);
                 self.term(condition, Dot::Derived);

@@ -82,7 +82,9 @@ async fn an_ephemeral_value_is_left_out_where_the_server_keeps_the_secret() {
     let mut api = api(&document, &entry, Store::respond).await;
     api.converges(&twin("a", "first run", 1)).await;
     api.converges(&twin("b", "second run", 1)).await;
-    assert_eq!(api.first()["password"], "first run");
+    let mut requests = api.server.take().into_iter();
+    let update = requests.find(|(line, _)| line.starts_with("PUT"));
+    assert_eq!(update.unwrap().1, json!({"name": "b"}));
 }
 
 #[tokio::test]
@@ -176,4 +178,30 @@ async fn a_twin_works_in_a_block() {
         );
         assert!(!state(&api).contains(value), "{}", state(&api));
     }
+}
+
+#[tokio::test]
+async fn a_full_update_after_the_create_repeats_only_the_value_that_was_sent() {
+    let document = document("put", json!({"password": secret()}));
+    let mut api = api(&document, TWINS, hiding).await;
+    api.converges(&twin("a", "open sesame", 1)).await;
+    api.converges(&twin("b", "open sesame", 1)).await;
+    assert_eq!(api.first()["password"], "open sesame");
+    let changed = twin("c", "open barley", 1);
+    api.stops(&changed, "Change `password_wo_version`").await;
+}
+
+#[tokio::test]
+async fn only_a_configuration_that_uses_the_twin_needs_a_new_terraform() {
+    let document = document("put", json!({"password": secret()}));
+    let mut api = api(&document, TWINS, Store::respond).await;
+    let config = twin("a", "open sesame", 1);
+    api.core.probe_old_client(WIDGET, config).await.unwrap();
+    // The probe fails if the provider accepts the configuration.
+    let stored = json!({"name": "a", "password": "open sesame"});
+    let accepted = api.core.probe_old_client(WIDGET, stored).await;
+    assert!(matches!(
+        accepted,
+        Err(tfsdk_testing::Failure::Violations(_))
+    ));
 }

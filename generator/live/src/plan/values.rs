@@ -1,6 +1,7 @@
 //! Builds the first configuration of a live test's object: the smallest valid one that cannot affect existing objects.
 //! It contains a *marker*, the unique text by which the test recognises the object.
 
+mod constraints;
 mod formats;
 mod meaning;
 mod overrides;
@@ -127,7 +128,7 @@ impl Sampler<'_> {
         if !resource.protected_by.is_empty() {
             config[&resource.protected_by] = false.into();
         }
-        Ok(config)
+        Ok(self.within_rules(config, &given))
     }
 
     /// The overrides' values for a create. An argument that the server has asked for takes that of the update.

@@ -72,6 +72,7 @@ pub fn details(managed: Managed<'_>, address: &str, chain: &[&Attribute]) -> Vec
             details.push("changing it removes the element and adds it again".to_owned());
         }
         details.extend(validators::details(attribute));
+        details.extend(additions(managed, address));
     }
     let is_read = managed.resource.operations.read.is_some();
     if is_read
@@ -94,6 +95,18 @@ pub fn details(managed: Managed<'_>, address: &str, chain: &[&Attribute]) -> Vec
         }
     }
     details
+}
+
+/// The rules whose errors point at the argument, and its write-only twin.
+pub fn additions(managed: Managed<'_>, address: &str) -> Vec<String> {
+    let rules = managed.resource.constraints.iter();
+    let own = rules.filter(|rule| rule.subject() == address);
+    let mut all = Vec::from_iter(own.map(|rule| format!("the plan fails unless {}", rule.jq)));
+    if managed.resource.twins.iter().any(|one| one == address) {
+        let twin = tfsdk_conventions::twin::name(address);
+        all.push(format!("or the write-only {twin} in its place"));
+    }
+    all
 }
 
 /// A value that is only suspected has the evidence, and the key that shows it.

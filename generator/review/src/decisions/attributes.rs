@@ -70,6 +70,7 @@ fn settings(managed: Managed<'_>, address: &str) -> Json {
     json!([
         resource.from_provider.get(address),
         resource.versions.get(address),
+        attribute_text::additions(managed, address),
         resource.owns_listed.iter().any(|name| name == address),
         defaulted.any(|name| name == address),
     ])

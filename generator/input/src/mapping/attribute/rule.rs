@@ -140,7 +140,8 @@ impl Reader<'_> {
         let written = tree.members().iter().filter(|(key, _)| takes(key));
         let settings = self.attribute(&Tree::Object(written.cloned().collect()), &position);
         if let Some(constraint) = &settings.constraint {
-            let wanted = "a setting without `jq`; write that under `attributes` or `relations` of each resource";
+            let wanted =
+                "written for one resource; move it to that resource's `attributes` or `relations`";
             self.reject(
                 &constraint.position.child("jq"),
                 &Tree::String(constraint.jq.as_str().into()),

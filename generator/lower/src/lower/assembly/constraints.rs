@@ -38,7 +38,7 @@ pub fn add(entry: &ResourceMapping, resources: &mut [&mut Resource], sink: &mut 
     for (of, stated) in stated(entry) {
         let mut errors = Vec::new();
         for resource in resources.iter_mut() {
-            match lower(&resource.attributes, &of, stated) {
+            match lower(&resource.attributes, &of, stated, sink) {
                 Ok(constraint) => resource.constraints.push(constraint),
                 Err(error) => errors.push(*error),
             }
@@ -55,6 +55,7 @@ fn lower(
     arguments: &AttributeMap,
     of: &str,
     stated: &ConstraintMapping,
+    sink: &mut Sink,
 ) -> Result<Constraint, Box<Diagnostic>> {
     let at_jq = stated.position.child("jq");
     let invalid = |why: &str, help: &str| error(&at_jq, why, help);
@@ -80,9 +81,14 @@ fn lower(
         argument(&root, path).map_err(|(why, help)| invalid(&why, &help))?;
     }
     let [input_text, plan] = [input, &root].map(|kind| sample(kind, DEEPEST_TRIED).to_string());
-    if program.judge(input_text, plan) == Verdict::NoBoolean {
-        let help = "write a condition, such as `.least <= .most`";
-        return Err(invalid("its result is neither true nor false", help));
+    match program.judge(input_text, plan) {
+        Verdict::NoBoolean => {
+            let help = "write a condition, such as `.least <= .most`";
+            return Err(invalid("its result is neither true nor false", help));
+        }
+        // Real values may suit it better.
+        Verdict::Failed(why) => sink.push(failed_trial(&at_jq, &why)),
+        _ => {}
     }
     let at = match &stated.at {
         None => subjects.into_iter().next().unwrap_or_default(),
@@ -95,6 +101,13 @@ fn lower(
         message: stated.message.clone(),
         at,
     })
+}
+
+fn failed_trial(at: &Position, why: &str) -> Diagnostic {
+    let message = format!("this rule fails on sample values: {}", harmless(why));
+    let help = "a failure stops the plan, so check the types, and put each `|` in parentheses";
+    let warning = Diagnostic::warning(Code::MappingValue, message);
+    warning.at_value(at, "").help(help)
 }
 
 fn error(at: &Position, why: &str, help: &str) -> Box<Diagnostic> {

@@ -373,7 +373,9 @@ impl Secret {
 
     /// The value that requests may have. That of an unchanged twin is repeated only if it was sent, and is needed.
     fn to_send<'p>(&self, planned: &'p Planned) -> &'p Value {
-        let may_repeat = planned.is_held && !self.is_kept_by_omission;
+        // An unknown value leaves the decision to the apply.
+        let may_be_held = planned.is_held || !planned.value.is_wholly_known();
+        let may_repeat = may_be_held && !self.is_kept_by_omission;
         match planned.stored.uses_twin() && self.is_unchanged(planned) && !may_repeat {
             true => &Value::Null,
             false => &planned.value,

@@ -36,17 +36,18 @@ use tfsdk::identity::IdentitySchema;
 use tfsdk::resource::{Resource, ResourceType};
 use tfsdk::schema::Schema;
 
+type Wrapped = Arc<dyn ResourceType<Client>>;
 type Build = dyn Fn(&'static Declaration) -> Box<dyn ResourceType<Client>> + Send + Sync;
 
 /// The wrapped resource types, one for each set of withheld secrets.
 struct Variants {
     declaration: &'static Declaration,
     build: Box<Build>,
-    built: Mutex<BTreeMap<Vec<&'static str>, Arc<dyn ResourceType<Client>>>>,
+    built: Mutex<BTreeMap<Vec<&'static str>, Wrapped>>,
 }
 
 impl Variants {
-    fn withholding(&self, secrets: &[&'static str]) -> Arc<dyn ResourceType<Client>> {
+    fn withholding(&self, secrets: &[&'static str]) -> Wrapped {
         let mut built = self.built.lock().unwrap_or_else(PoisonError::into_inner);
         let build = || (self.build)(declaration::withholding(self.declaration, secrets)).into();
         Arc::clone(built.entry(secrets.to_vec()).or_insert_with(build))
