@@ -15,11 +15,11 @@ mod resources;
 
 /// Serves the provider to Terraform.
 fn main() -> std::process::ExitCode {
-    tfsdk_rest::serve_extended(&provider::PROVIDER, &provider::EXTENSIONS)
+    tfsdk_rest::serve(&provider::PROVIDER)
 }
 
 /// Checks the schemas. `gen test --lock` runs the hooks through this test.
 #[test]
 fn schemas_and_hooks() {
-    tfsdk_acceptance::hook_process::check_or_serve(&provider::PROVIDER, &provider::EXTENSIONS);
+    tfsdk_acceptance::hook_process::check_or_serve(&provider::PROVIDER);
 }

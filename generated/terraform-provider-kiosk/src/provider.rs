@@ -74,14 +74,24 @@ pub static PROVIDER: Provider = Provider::new("kiosk", VERSION, ENDPOINT)
                 "https://login.kiosk.example/token",
             )
             .scopes(&["sell"])
-            .fields(&[("audience", "kiosk")]),
+            .fields(&[("audience", "kiosk")])
+            .oidc(
+                ("oidc_token", "KIOSK_OIDC_TOKEN"),
+                ("oidc_token_file", "KIOSK_OIDC_TOKEN_FILE"),
+                OidcFlow::ClientAssertion,
+            ),
         ),
         granted(
             &client_credentials(
                 ("supplier_client_id", "KIOSK_SUPPLIER_CLIENT_ID"),
                 ("supplier_private_key", "KIOSK_SUPPLIER_PRIVATE_KEY"),
             )
-            .asked_at(("token_url", "KIOSK_TOKEN_URL"), ""),
+            .asked_at(("token_url", "KIOSK_TOKEN_URL"), "")
+            .discovery(
+                ("discovery_url", "KIOSK_DISCOVERY_URL"),
+                "https://login.kiosk.example",
+            )
+            .private_key_jwt(("private_key_id", "KIOSK_PRIVATE_KEY_ID")),
         ),
         granted(
             &login(
@@ -89,13 +99,20 @@ pub static PROVIDER: Provider = Provider::new("kiosk", VERSION, ENDPOINT)
                 ("visitor_password", "KIOSK_VISITOR_PASSWORD"),
                 "/sessions",
             )
-            .placed(Placement::Cookie("session")),
+            .placed(Placement::Cookie("session"))
+            .steps(
+                Login::new(&[LoginRequest::new(Method::Post, "/sessions")
+                    .with_body("{\"name\":\"{username}\",\"pin\":\"{password}\"}")
+                    .form_encoded()
+                    .outputs(&[LoginOutput::new("token", "/session/key")])])
+                .sends(&[("cookie:session", "{token}")]),
+            ),
         ),
         basic(
             ("username", "password"),
             ("KIOSK_USERNAME", "KIOSK_PASSWORD"),
         ),
-        basic(
+        digest(
             ("terminal_username", "terminal_password"),
             ("KIOSK_TERMINAL_USERNAME", "KIOSK_TERMINAL_PASSWORD"),
         ),
@@ -132,58 +149,27 @@ pub static PROVIDER: Provider = Provider::new("kiosk", VERSION, ENDPOINT)
             .concurrency(50),
     )
     .headers(&[("X-Client", "terraform")])
-    .resources(crate::resources::RESOURCES)
-    .data_sources(crate::data_sources::DATA_SOURCES)
-    .actions(crate::actions::ACTIONS)
-    .ephemeral_resources(crate::ephemeral_resources::EPHEMERALS)
-    .custom(&crate::custom::CUSTOM);
-
-/// The provider's optional features.
-pub static EXTENSIONS: Extensions = Extensions::new()
-    .controls()
-    .layouts(&[&crate::resources::fridge::LAYOUT])
-    .safeguards(&[(
-        "*",
-        &[
-            Safeguard::EmptyLists,
-            Safeguard::Duplicates,
-            Safeguard::RenewedSecrets,
-            Safeguard::UnmanagedValues,
-            Safeguard::ExistingObjects,
-            Safeguard::Absence,
-            Safeguard::KnownOutcomes,
-        ],
-    )])
-    .digest(&["terminal_username"])
-    .discovery(&[(
-        "supplier_client_id",
-        ("discovery_url", "KIOSK_DISCOVERY_URL"),
-        "https://login.kiosk.example",
-    )])
-    .private_key_jwt(&[(
-        "supplier_client_id",
-        ("private_key_id", "KIOSK_PRIVATE_KEY_ID"),
-    )])
-    .oidc(&[(
-        "client_id",
-        ("oidc_token", "KIOSK_OIDC_TOKEN"),
-        ("oidc_token_file", "KIOSK_OIDC_TOKEN_FILE"),
-        OidcFlow::ClientAssertion,
-    )])
-    .logins(&[(
-        "visitor_username",
-        Login::new(&[LoginRequest::new(Method::Post, "/sessions")
-            .with_body("{\"name\":\"{username}\",\"pin\":\"{password}\"}")
-            .form_encoded()
-            .outputs(&[LoginOutput::new("token", "/session/key")])])
-        .sends(&[("cookie:session", "{token}")]),
-    )])
     .before_request(crate::hooks::before_request::before_request)
     .arguments(&[
         hook_argument("relay_key", "KIOSK_RELAY_KEY")
             .describe("The key of the relay that some stands are behind."),
         hook_argument("relay_name", "KIOSK_RELAY").not_sensitive(),
-    ]);
+    ])
+    .controls()
+    .safeguards(&[
+        Safeguard::EmptyLists,
+        Safeguard::Duplicates,
+        Safeguard::RenewedSecrets,
+        Safeguard::UnmanagedValues,
+        Safeguard::ExistingObjects,
+        Safeguard::Absence,
+        Safeguard::KnownOutcomes,
+    ])
+    .resources(crate::resources::RESOURCES)
+    .data_sources(crate::data_sources::DATA_SOURCES)
+    .actions(crate::actions::ACTIONS)
+    .ephemeral_resources(crate::ephemeral_resources::EPHEMERALS)
+    .custom(&crate::custom::CUSTOM);
 
 static ENDPOINT: Endpoint = Endpoint {
     default: "https://{region}.kiosk.example/v2",

@@ -9,5 +9,5 @@ mod resources;
 
 /// Serves the provider to Terraform.
 fn main() -> std::process::ExitCode {
-    tfsdk_rest::serve_extended(&provider::PROVIDER, &provider::EXTENSIONS)
+    tfsdk_rest::serve(&provider::PROVIDER)
 }

@@ -17,13 +17,8 @@ pub static PROVIDER: Provider = Provider::new("powerdns", VERSION, ENDPOINT)
         Placement::Header("X-API-Key"),
     )])
     .connection(&connection().authority(("ca_certificate", "POWERDNS_CA_CERTIFICATE")))
-    .resources(crate::resources::RESOURCES)
-    .data_sources(crate::data_sources::DATA_SOURCES);
-
-/// The provider's optional features.
-pub static EXTENSIONS: Extensions = Extensions::new().controls().safeguards(&[(
-    "*",
-    &[
+    .controls()
+    .safeguards(&[
         Safeguard::EmptyLists,
         Safeguard::Duplicates,
         Safeguard::RenewedSecrets,
@@ -31,8 +26,9 @@ pub static EXTENSIONS: Extensions = Extensions::new().controls().safeguards(&[(
         Safeguard::ExistingObjects,
         Safeguard::Absence,
         Safeguard::KnownOutcomes,
-    ],
-)]);
+    ])
+    .resources(crate::resources::RESOURCES)
+    .data_sources(crate::data_sources::DATA_SOURCES);
 
 static ENDPOINT: Endpoint = Endpoint {
     default: "/api/v1",

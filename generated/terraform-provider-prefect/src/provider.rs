@@ -18,13 +18,8 @@ pub static PROVIDER: Provider = Provider::new("prefect", VERSION, ENDPOINT)
         ("PREFECT_USERNAME", "PREFECT_PASSWORD"),
     )])
     .connection(&connection().authority(("ca_certificate", "PREFECT_CA_CERTIFICATE")))
-    .resources(crate::resources::RESOURCES)
-    .data_sources(crate::data_sources::DATA_SOURCES);
-
-/// The provider's optional features.
-pub static EXTENSIONS: Extensions = Extensions::new().controls().safeguards(&[(
-    "*",
-    &[
+    .controls()
+    .safeguards(&[
         Safeguard::EmptyLists,
         Safeguard::Duplicates,
         Safeguard::RenewedSecrets,
@@ -32,8 +27,9 @@ pub static EXTENSIONS: Extensions = Extensions::new().controls().safeguards(&[(
         Safeguard::ExistingObjects,
         Safeguard::Absence,
         Safeguard::KnownOutcomes,
-    ],
-)]);
+    ])
+    .resources(crate::resources::RESOURCES)
+    .data_sources(crate::data_sources::DATA_SOURCES);
 
 static ENDPOINT: Endpoint = Endpoint {
     default: "http://127.0.0.1:4200/api",

@@ -6,6 +6,7 @@ use tfsdk_rest::declaration::*;
 /// The resource's declaration.
 pub static RESOURCE: Resource = Resource::new("kiosk_fridge", ATTRIBUTES, &BINDING)
     .hooks(&HOOKS)
+    .layout(&LAYOUT)
     .doc("A networked fridge. It has a property of every format.");
 
 /// The resource's schema.
@@ -228,7 +229,7 @@ static BINDING: Binding = Binding::new()
     .owns_listed(&["labels"]);
 
 /// How Terraform sees the resource.
-pub static LAYOUT: Layout = Layout::of("kiosk_fridge")
+static LAYOUT: Layout = Layout::of("kiosk_fridge")
     .blocks(&[("compartments", Nesting::List)])
     .derived(&[("path", "fridges/{id}")])
     .validators(&[(
