@@ -25,7 +25,8 @@ async fn the_data_source_succeeds_exactly_if_the_association_exists() {
     let found = core
         .read_data_source("acme_team_member", member("ann"))
         .await;
-    assert_eq!(found.unwrap(), member("ann"));
+    let expected = json!({"team": "a", "user": "ann", "exists": true, "ignore_not_found": null});
+    assert_eq!(found.unwrap(), expected);
     let missing = core
         .read_data_source("acme_team_member", member("bob"))
         .await;

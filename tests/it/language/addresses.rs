@@ -38,14 +38,18 @@ fn a_lookup_and_a_read_each_get_their_own_id() {
 fn an_ephemeral_resource_closes_what_it_has_opened() {
     let calls = "post /roles/{id}/leases ttl id,secret
         delete /leases/{id} - -";
-    let mapping = "ephemeral: {lease: {open: 'POST /roles/{role}/leases', close: 'DELETE /leases/{id}', \
-                   attributes: {role: {extra: true, required: true}}}}";
-    let provider = declared::provider(&regenerated(None, &document(calls), mapping));
+    let mapping = |parent: &str| {
+        format!("ephemeral: {{lease: {{open: 'POST /roles/{{{parent}}}/leases', close: 'DELETE /leases/{{id}}'}}}}")
+    };
+    let (model, messages) = lowered(&document(calls), &mapping("id"));
+    assert!(model.is_none());
+    assert!(format!("{messages:?}").contains("`/roles/{role_id}/leases`"), "{messages:?}");
+    let provider = declared::provider(&regenerated(None, &document(calls), &mapping("role_id")));
     let lease = provider.ephemeral_resources[0];
     let calls = [&lease.open, lease.close.as_ref().unwrap()];
     assert_eq!(
         calls.map(|call| filled(call, lease.path_parameters)),
-        ["/roles/role/leases", "/leases/id"]
+        ["/roles/role_id/leases", "/leases/id"]
     );
 }
 

@@ -14,10 +14,11 @@ use crate::lower::operation::request;
 use crate::lower::operation::stated_error;
 use crate::lower::overrides::renaming;
 use crate::lower::reference::lookup::{find, unmatched};
+use crate::lower::reference::stated_path;
 use crate::lower::schema::description;
 use crate::mapping::{EphemeralMapping, Extent, OperationMapping, ResourceMapping};
 use crate::model::{
-    AttributeMap, Body, Ephemeral, Expires, Fact, Method, Operation, Presence, Provider, Reason,
+    AttributeMap, Body, Ephemeral, Expires, Fact, Method, Operation, Presence, Provider, Reason, Slot,
 };
 use std::collections::BTreeMap;
 
@@ -88,7 +89,8 @@ pub fn lower(
     let follow_up = FollowUp {
         context,
         name,
-        bound: &invocation.bound,
+        open: &open.path,
+bound: &invocation.bound,
         attribute_keys: &entry.about,
     };
     let mut follow = |entry: Option<&OperationMapping>| {
@@ -132,14 +134,38 @@ pub fn lower(
 struct FollowUp<'a> {
     context: Context<'a>,
     name: &'a str,
-    /// The name of the attribute that fills each path parameter of the open request.
+    /// The path of the open request.
+    open: &'a str,
+    /// The name of the attribute that fills each of its parameters.
     bound: &'a BTreeMap<String, String>,
     attribute_keys: &'a ResourceMapping,
 }
 
 impl FollowUp<'_> {
+    /// The parent in the open request that only has the same name as `parameter` of `path`: the role of
+    /// `POST /roles/{id}/leases`, for `DELETE /leases/{id}`.
+    fn other_parent(&self, path: &str, parameter: &str) -> Option<Slot> {
+        let find = |path: &str| Slot::all(path).into_iter().find(|slot| slot.name == parameter);
+        let (opened, own) = (find(self.open)?, find(path)?);
+        let is_parent = opened.follows_plural && !self.open.ends_with(&format!("{{{parameter}}}"));
+        (is_parent && own.follows_plural && !own.may_be(&opened)).then_some(opened)
+    }
+
+    fn parent_as_id(&self, parent: &Slot, call: &str) -> Diagnostic {
+        let parameter = format!("{{{}}}", parent.name);
+        let message = format!(
+            "`{parameter}` of `{call}` would get the id of the `{}` in `{}`, and so address another object",
+            parent.noun, self.open
+        );
+        let written = format!("{{{}}}", parent.namesake().unwrap_or_default());
+        Diagnostic::error(Code::MappingUnmatched, message).help(format!(
+            "write the path of `open` as `{}`, or the attribute that has the id in place of `{parameter}` here",
+            self.open.replace(&parameter, &written)
+        ))
+    }
+
     /// Builds one request, and adds attributes for its other parameters. A path parameter takes the same attribute as
-    /// in the open request, or else one named like an id: `DELETE /tokens/{token_id}` takes `id`.
+    /// in the open request if it means the same object, or else one named like an id: `DELETE /tokens/{token_id}` takes `id`.
     fn lower(
         &self,
         entry: &OperationMapping,
@@ -151,17 +177,23 @@ impl FollowUp<'_> {
         envelope::report(api, call, Some(entry), sink);
         let noun = infer::fixed_segments(&call.path).first().copied();
         let noun = crate::naming::singular(noun.unwrap_or(self.name));
-        let mut bound = BTreeMap::new();
-        for parameter in infer::parameters(&call.path) {
-            let same = self.bound.get(&parameter).cloned();
-            let name = same.or_else(|| {
+        let (stated, mut bound) = (stated_path::bound(Some(entry), call), BTreeMap::new());
+for parameter in infer::parameters(&call.path) {
+let parent = self.other_parent(&call.path, &parameter);
+let in_open = self.bound.get(&parameter);
+let same = stated.get(&parameter).or(in_open.filter(|_| parent.is_none())).cloned();
+let name = same.or_else(|| {
                 let mut all = id_names::candidates(&parameter, self.name);
                 all.extend(id_names::candidates(&parameter, &noun));
                 all.iter()
                     .map(|name| renaming::followed(name, self.attribute_keys))
-                    .find(|name| scalar(attributes, name))
-            });
-            let Some(name) = name else {
+                    .find(|name| scalar(attributes, name) && Some(name) != in_open)
+});
+let Some(name) = name else {
+if let Some(parent) = parent {
+sink.push(self.parent_as_id(&parent, &call.call()).at(&entry.position, ""));
+continue;
+}
                 let message = format!(
                     "no attribute of `{}` supplies `{{{parameter}}}` of `{}`",
                     self.name,

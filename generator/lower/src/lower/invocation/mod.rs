@@ -17,6 +17,7 @@ use crate::lower::field::per_body::Shapes;
 use crate::lower::operation::{filters, parameter, request};
 use crate::lower::overrides::rules::Owner;
 use crate::lower::overrides::{inapplicable, renaming};
+use crate::lower::reference::stated_path;
 use crate::mapping::{OperationMapping, ResourceMapping};
 use crate::model::{
     Attribute, AttributeMap, Body, Equality, Kind, Operation, PlanRule, Presence, Reason, Returned,
@@ -92,7 +93,7 @@ pub fn lower(
     tree.prune(sink)?;
     dropped.extend(tree.take_dropped());
     let mut attributes = tree.attributes;
-    let mut bound = bind_path(context, call, name, &mut attributes)?;
+    let mut bound = bind_path(context, call, (request_keys, entry), name, &mut attributes)?;
     let mut lowered = request::lower(api, servers, call, &bound, Some(request_keys));
     request::wrap(&mut lowered, wrap);
     if sent.is_none() && request_keys.body.is_none() {
@@ -129,10 +130,15 @@ pub fn lower(
 fn bind_path(
     context: Context<'_>,
     call: &openapi::Operation,
+(request_keys, entry): (&OperationMapping, Option<&ResourceMapping>),
     name: &str,
     attributes: &mut AttributeMap,
 ) -> Result<BTreeMap<String, String>, String> {
-    let mut bound = BTreeMap::new();
+    let (stated, mut bound) = (stated_path::bound(Some(request_keys), call), BTreeMap::new());
+let is_in_entry = |name: &String| {
+let mut all = entry.iter().flat_map(|entry| &entry.attributes);
+all.any(|(own, keys)| own == name || keys.rename.as_ref() == Some(name))
+};
     for parameter in infer::parameters(&call.path) {
         let attribute = path_attribute(context, call, &parameter, name);
         let Some((mut name, attribute)) = attribute else {
@@ -143,6 +149,14 @@ fn bind_path(
         let computed = |one: &Attribute| one.presence == Presence::Computed;
         if attributes.get(&name).is_some_and(|one| !computed(one)) {
             name.push_str("_in_path");
+        }
+        // The mapping's placeholder leaves the response its own `id`.
+        if let Some(written) = stated.get(&parameter)
+            && attributes.contains_key(&name)
+            && !attributes.contains_key(written)
+&& !is_in_entry(written)
+        {
+            name.clone_from(written);
         }
         attributes.insert(name.clone(), attribute);
         bound.insert(parameter, name);
