@@ -3,32 +3,78 @@
 use super::*;
 use generator::declared;
 
-const CALLS: &str = "post /widgets name!,note Widget=id,name,note
-    get /widgets?note&ticket - *Widget=id,name,note
-    get /widgets/{id} - Widget=id,name,note
-    patch /widgets/{id} name,note Widget=id,name,note
+const CALLS: &str = "post /specs colour Spec=colour
+    post /trees label Tree=label,branch@Tree
+    post /widgets name!,note,code,steps[],spec@Spec,tree@Tree Widget=id,name,note,made,steps[],spec@Spec,tree@Tree
+    get /widgets?note&ticket - *Widget=id,name,note,made,steps[],spec@Spec,tree@Tree
+    get /widgets/{id} - Widget=id,name,note,made,steps[],spec@Spec,tree@Tree
+    patch /widgets/{id} name,note,code,steps[],spec@Spec,tree@Tree Widget=id,name,note,made,steps[],spec@Spec,tree@Tree
     delete /widgets/{id} - -";
 
+/// An attribute that exists, with keys for it. Together they have every key.
+const SAMPLES: &[(&str, &str)] = &[
+    ("note", "rename: remark"),
+    ("note", "sensitive: true"),
+    ("note", "clear: omit"),
+    ("note", "required: true"),
+    ("name", "optional: true, computed: true"),
+    ("note", "default: plain"),
+    ("note", "ignore: true"),
+    ("note", "replace: true"),
+    ("note", "read: never"),
+    ("note", "equal: case_insensitive"),
+    ("note", "validate: {max_length: 9}"),
+    ("note", "description: Any, example: any, deprecated: Gone"),
+    ("note", "from: {as: uppercase}, to: {as: uppercase}"),
+    ("note", "type: json"),
+    ("made", "stable: true"),
+    ("made", "volatile: true, inferred: undo"),
+    ("code", "write_only: true, version: code_version"),
+    ("code", "sensitive: true, kept_by: mask"),
+    ("code", "const: fixed, hide: true"),
+    ("steps", "order: ignore, own: listed"),
+    ("spec", "block: list, variants: nested"),
+    ("tree", "max_depth: 2"),
+];
+
+/// The same for those that a pattern does not apply to.
+const WITHOUT_WILDCARD: &[(&str, &str)] = &[
+    ("note", "const: fixed, hide: true"),
+    ("remark", "rename_from: note"),
+    ("salt", "extra: true"),
+    ("depth", "undocumented: true, type: number"),
+];
+
 fn declaration(mapping: &str) -> String {
-    let model = regenerated(None, &document(CALLS), mapping);
+    let (model, messages) = lowered(&document(CALLS), mapping);
+    let model = model.unwrap_or_else(|| panic!("{mapping}{messages:?}"));
     format!("{:#?}", declared::provider(&model))
 }
 
 #[test]
 fn a_rule_gives_the_same_provider_as_an_entry() {
-    for (keys, selectors) in [
-        ("sensitive: true", &["widget:note", "*:no*"][..]),
-        ("rename: remark", &["widget:note", "*:no*"]),
-        ("clear: omit", &["widget:note", "*:no*"]),
-        ("const: fixed, hide: true", &["widget:note"]),
-    ] {
-        let by_entry = declaration(&mapping(7, &format!("attributes: {{note: {{{keys}}}}}")));
-        for selector in selectors {
-            let rule = format!("rules: [{{match: '{selector}', {keys}}}]");
-            let by_rule = declaration(&(mapping(7, "at: /widgets") + &rule));
+    let exact = SAMPLES.iter().chain(WITHOUT_WILDCARD).map(|one| (one, "widget:NAME"));
+    let patterns = SAMPLES.iter().map(|one| (one, "w*:NAME*"));
+    let mut faults = Vec::new();
+    for ((name, keys), selector) in exact.chain(patterns) {
+        let by_entry = declaration(&mapping(7, &format!("attributes: {{{name}: {{{keys}}}}}")));
+        let rule = format!("rules: [{{match: '{}', {keys}}}]", selector.replace("NAME", name));
+        let by_rule = declaration(&(mapping(7, "at: /widgets") + &rule));
+        if by_entry != by_rule {
             let mut pairs = by_entry.lines().zip(by_rule.lines());
-            assert_eq!(pairs.find(|(one, other)| one != other), None, "{rule}");
+            faults.push(format!("{rule}: {:?}", pairs.find(|(one, other)| one != other)));
         }
+    }
+    assert!(faults.is_empty(), "{}", faults.join("\n"));
+}
+
+#[test]
+fn each_key_of_an_attribute_has_a_sample() {
+    for key in generator::mapping::keys::ATTRIBUTE.keys() {
+        let mut samples = SAMPLES.iter().chain(WITHOUT_WILDCARD);
+        let written = format!(" {}: ", key.name);
+        let has_sample = samples.any(|(_, keys)| format!(" {keys}").contains(&written));
+        assert!(has_sample, "`{}` has no sample", key.name);
     }
 }
 

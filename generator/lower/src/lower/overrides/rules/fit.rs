@@ -9,6 +9,7 @@ use crate::lower::overrides::expression;
 use crate::lower::overrides::keyed_map;
 use crate::lower::overrides::retype::{self, Around};
 use crate::lower::overrides::wire_form;
+use crate::mapping::keys::{AttributeKey, BlockKey, SettingsKey};
 use crate::mapping::{AttributeMapping, Container, Order, Rule, Typed};
 use crate::model::data::Direction;
 use crate::model::{Attribute, Clear, Equality, Fact, Form, Kind, Presence, Sent};
@@ -40,70 +41,134 @@ pub fn keys<'r>(
     attribute: &Attribute,
     outcome: Option<&Attribute>,
 ) -> Vec<&'r str> {
-    let owner = target.owner;
-    let is_like_entry = owner == Owner::Resource && is_exact(rule);
-    let hides_like_entry = owner == Owner::DataSource && is_exact(rule) && rule.settings.hide;
-    let converts = converts_like_entry(rule) && owner != Owner::Call;
-    let rule = &rule.settings;
-    let is_tracked = target.is_followed && target.around == Around::Object;
-    let is_input = owner != Owner::DataSource && attribute.presence != Presence::Computed;
-    let is_path = attribute.presence == Presence::Required && attribute.sent == Sent::Never;
-    let has_form = rule.wire_forms().iter().any(Option::is_some);
-    let fits = |key: &&str| match *key {
-        "ignore" => true,
+    let fit = Fit { rule, settings: &rule.settings, target, attribute, outcome };
+    let fits = |key: &&str| match SettingsKey::named(key) {
+        Some(SettingsKey::Ignore) => true,
         _ if attribute.presence == Presence::Constant => false,
-        "sensitive" | "description" | "deprecated" | "inferred" => true,
-        "required" | "optional" | "computed" | "replace"
-            if is_like_entry && (is_input || rule.presence.is_some()) =>
-        {
-            true
-        }
-        "const" | "hide" if hides_like_entry => true,
-        "from" | "to" if has_form && !wire_form::fits(attribute) => false,
-        "to" if has_form && !is_input => false,
-        "from" | "to" | "type" if rule.has_expression() && owner == Owner::Call => false,
-        "to" if rule.expression(Direction::ToRequest).is_some() && !is_input => false,
-        "from" | "to" if has_unfit_expression(attribute, rule, key) => false,
-        "from" | "rename_from" | "to" => relocated::unresolved_key(rule, Some(attribute)).is_none(),
-        "variants" | "max_depth" => attribute.kind.object().is_some() && owner != Owner::Call,
-        "extra" => false,
-        "example" => is_input && outcome.is_some_and(|one| example::stated(rule, one).is_ok()),
-        "rename" => target.is_followed || owner == Owner::DataSource,
-        "version" => is_tracked && outcome.is_some_and(|one| one.write_only),
-        "block" => target.is_followed && can_be_block(attribute, rule.block),
-        "own" => is_tracked && is_input && outcome.is_some_and(has_distinct_elements),
-        "kept_by" => owner == Owner::Resource && is_input,
-        "undocumented" => attribute.is(Fact::MappedSchema),
-        "type" | "order" if keyed_map::is_requested(attribute, rule) => {
-            owner != Owner::Call && keyed_map::fits(attribute, rule)
-        }
-        "type" if rule.reference_key().is_some() => attribute.is(Fact::MappedReference),
-        "type" if converts && attribute.kind.is_scalar() => true,
-        "type" if rule.of.is_none() => attribute.is(Fact::MappedSchema),
-        "type" if is_set_of_list(rule, attribute) => true,
-        "type" if has_form && wire_form::convert(&mut attribute.clone(), rule) => true,
-        "type" => rule.of.is_some_and(|of| retype::fits(attribute, of)),
-        "read" => owner != Owner::Call,
-        "write_only" => {
-            owner == Owner::DataSource || owner == Owner::Resource && is_input && !is_path
-        }
-        "computed" if rule.presence == Some(Presence::Computed) => {
-            owner == Owner::Resource && !is_path
-        }
-        "default" if rule.server_default => owner == Owner::Resource && is_input && !is_path,
-        "computed" | "default" | "const" | "hide" if owner == Owner::Call => false,
-        "required" | "optional" | "computed" | "default" | "const" | "hide" => is_input && !is_path,
-        "validate" => {
-            is_input
-                && outcome.is_some_and(|one| constraints::misfit(one, &rule.validators).is_none())
-        }
-        key => owner == Owner::Resource && outcome.is_some_and(|one| fits_in_plans(key, rule, one)),
+        Some(setting) => fit.setting(setting),
+        None => AttributeKey::named(key).is_some_and(|key| fit.entry_key(key)),
     };
-    rule.written
-        .iter()
-        .map(|(key, _)| &**key)
-        .filter(fits)
-        .collect()
+    let written = rule.settings.written.iter().map(|(key, _)| &**key);
+    written.filter(fits).collect()
+}
+
+/// One rule at one attribute.
+struct Fit<'a> {
+    rule: &'a Rule,
+    settings: &'a AttributeMapping,
+    target: Target,
+    attribute: &'a Attribute,
+    outcome: Option<&'a Attribute>,
+}
+
+impl Fit<'_> {
+    fn entry_key(&self, key: AttributeKey) -> bool {
+        use AttributeKey as Key;
+        let (attribute, target, owner) = (self.attribute, self.target, self.target.owner);
+        let is_tracked = target.is_followed && target.around == Around::Object;
+        match key {
+            Key::Inferred => true,
+            Key::Extra => false,
+            Key::From => self.converts(Direction::FromResponse) && self.has_properties(),
+            Key::To => self.converts(Direction::ToRequest) && self.has_properties(),
+            Key::RenameFrom => self.has_properties(),
+            Key::Variants | Key::MaxDepth => attribute.kind.object().is_some() && owner != Owner::Call,
+            Key::Rename => target.is_followed || owner == Owner::DataSource,
+            Key::Version => is_tracked && self.outcome.is_some_and(|one| one.write_only),
+            Key::Block => target.is_followed && can_be_block(attribute, self.settings.block),
+            Key::Own => is_tracked && self.is_input() && self.outcome.is_some_and(has_distinct_elements),
+            Key::KeptBy => owner == Owner::Resource && self.is_input(),
+            Key::Undocumented => attribute.is(Fact::MappedSchema),
+        }
+    }
+
+    fn setting(&self, key: SettingsKey) -> bool {
+        use SettingsKey as Key;
+        let (settings, owner) = (self.settings, self.target.owner);
+        let is_resource = owner == Owner::Resource;
+        let is_free = self.is_input() && !self.is_path();
+        let is_like_entry = is_resource && is_exact(self.rule) && (self.is_input() || settings.presence.is_some());
+        let in_plans = |fits: fn(&AttributeMapping, &Attribute) -> bool| {
+            is_resource && self.outcome.is_some_and(|one| fits(settings, one))
+        };
+        match key {
+            Key::Ignore | Key::Sensitive | Key::Description | Key::Deprecated => true,
+            Key::Required | Key::Optional | Key::Computed | Key::Replace if is_like_entry => true,
+            Key::Required | Key::Optional => is_free,
+            Key::Computed if settings.presence == Some(Presence::Computed) => is_resource && !self.is_path(),
+            Key::Const | Key::Hide if owner == Owner::DataSource => is_exact(self.rule) && settings.hide,
+            Key::Computed | Key::Default | Key::Const | Key::Hide => is_resource && is_free,
+            Key::WriteOnly => owner == Owner::DataSource || is_resource && is_free,
+            Key::Read => owner != Owner::Call,
+            Key::Type => self.takes_type(),
+            Key::Example => {
+                let is_valid = |one: &Attribute| example::stated(settings, one).is_ok();
+                self.is_input() && self.outcome.is_some_and(is_valid)
+            }
+            Key::Validate => {
+                let fits = |one: &Attribute| constraints::misfit(one, &settings.validators).is_none();
+                self.is_input() && self.outcome.is_some_and(fits)
+            }
+            Key::Order if keyed_map::is_requested(self.attribute, settings) => self.can_be_map(),
+            Key::Order => in_plans(takes_order),
+            Key::Stable | Key::Volatile => in_plans(|_, one| is_set_by_server(one)),
+            Key::Replace => in_plans(takes_replace),
+            Key::Clear => in_plans(takes_clear),
+            Key::Equal => in_plans(takes_equality),
+        }
+    }
+
+    fn is_input(&self) -> bool {
+        self.target.owner != Owner::DataSource && self.attribute.presence != Presence::Computed
+    }
+
+    fn is_path(&self) -> bool {
+        self.attribute.presence == Presence::Required && self.attribute.sent == Sent::Never
+    }
+
+    fn has_form(&self) -> bool {
+        self.settings.wire_forms().iter().any(Option::is_some)
+    }
+
+    /// Whether the properties exist that `from` and `to` name.
+    fn has_properties(&self) -> bool {
+        relocated::unresolved_key(self.settings, Some(self.attribute)).is_none()
+    }
+
+    /// Whether the wire form or the expression for `direction` fits, if there is one.
+    fn converts(&self, direction: Direction) -> bool {
+        let (settings, attribute) = (self.settings, self.attribute);
+        let has_expression = settings.expression(direction).is_some();
+        let needs_input = matches!(direction, Direction::ToRequest) && (self.has_form() || has_expression);
+        let misfits = [
+            needs_input && !self.is_input(),
+            self.has_form() && !wire_form::fits(attribute),
+            settings.has_expression() && self.target.owner == Owner::Call,
+            has_expression && expression::misfit(attribute, settings, direction).is_some(),
+        ];
+        !misfits.contains(&true)
+    }
+
+    fn can_be_map(&self) -> bool {
+        self.target.owner != Owner::Call && keyed_map::fits(self.attribute, self.settings)
+    }
+
+    fn takes_type(&self) -> bool {
+        let (settings, attribute) = (self.settings, self.attribute);
+        let is_call = self.target.owner == Owner::Call;
+        match settings.of {
+            _ if is_call && settings.has_expression() => false,
+            _ if keyed_map::is_requested(attribute, settings) => self.can_be_map(),
+            _ if settings.reference_key().is_some() => attribute.is(Fact::MappedReference),
+            _ if !is_call && converts_like_entry(self.rule) && attribute.kind.is_scalar() => true,
+            None => attribute.is(Fact::MappedSchema),
+            Some(of) => {
+                is_set_of_list(settings, attribute)
+                    || self.has_form() && wire_form::convert(&mut attribute.clone(), settings)
+                    || retype::fits(attribute, of)
+            }
+        }
+    }
 }
 
 fn can_be_block(attribute: &Attribute, nesting: Option<crate::model::Nesting>) -> bool {
@@ -153,47 +218,41 @@ pub fn relax_set(entry: &mut AttributeMapping, attribute: &Attribute) {
     }
 }
 
-fn fits_in_plans(key: &str, rule: &AttributeMapping, attribute: &Attribute) -> bool {
-    let Attribute { kind, presence, .. } = attribute;
-    match key {
-        "stable" | "volatile" => {
-            matches!(presence, Presence::Computed | Presence::OptionalComputed)
-                || attribute.reset == Some(crate::model::Reset::Empty)
-        }
-        "replace" if rule.replace == Some(true) => *presence != Presence::Computed,
-        "replace" => {
-            *presence != Presence::Computed
-                && matches!(attribute.sent, Sent::Always | Sent::OnUpdate)
-        }
-        "clear" => {
-            let has_empty = !matches!(
-                kind,
-                Kind::Integer | Kind::Number | Kind::Boolean | Kind::Json | Kind::Dynamic
-            );
-            matches!(presence, Presence::Optional | Presence::OptionalComputed)
-                && (has_empty || rule.clear != Some(Clear::Empty))
-        }
-        "order" => {
-            matches!(kind, Kind::List(_) | Kind::Set(_))
-                && match &rule.order {
-                    Some(Order::Key(key)) => kind.object().is_some_and(|all| all.contains_key(key)),
-                    _ => true,
-                }
-        }
-        _ => match (&rule.equality, kind.innermost()) {
-            (Some(Equality::Exact), _) => true,
-            (Some(Equality::Json), kind) => kind.is_text(),
-            (Some(Equality::JsonText | Equality::Subset), Kind::Json | Kind::Dynamic) => true,
-            (Some(Equality::Form(Form::Float32 | Form::Float64)), kind) => *kind == Kind::Number,
-            (Some(Equality::Form(Form::Quantity)), Kind::Scalar(_)) => true,
-            (_, kind) => *kind == Kind::String,
-        },
-    }
+fn is_set_by_server(attribute: &Attribute) -> bool {
+    matches!(attribute.presence, Presence::Computed | Presence::OptionalComputed)
+        || attribute.reset == Some(crate::model::Reset::Empty)
 }
 
-fn has_unfit_expression(attribute: &Attribute, rule: &AttributeMapping, key: &str) -> bool {
-    Direction::of_key(key).is_some_and(|direction| {
-        rule.expression(direction).is_some()
-            && expression::misfit(attribute, rule, direction).is_some()
-    })
+fn takes_replace(rule: &AttributeMapping, attribute: &Attribute) -> bool {
+    let is_updated = matches!(attribute.sent, Sent::Always | Sent::OnUpdate);
+    attribute.presence != Presence::Computed && (rule.replace == Some(true) || is_updated)
+}
+
+fn takes_clear(rule: &AttributeMapping, attribute: &Attribute) -> bool {
+    let has_empty = !matches!(
+        attribute.kind,
+        Kind::Integer | Kind::Number | Kind::Boolean | Kind::Json | Kind::Dynamic
+    );
+    matches!(attribute.presence, Presence::Optional | Presence::OptionalComputed)
+        && (has_empty || rule.clear != Some(Clear::Empty))
+}
+
+fn takes_order(rule: &AttributeMapping, attribute: &Attribute) -> bool {
+    let kind = &attribute.kind;
+    matches!(kind, Kind::List(_) | Kind::Set(_))
+        && match &rule.order {
+            Some(Order::Key(key)) => kind.object().is_some_and(|all| all.contains_key(key)),
+            _ => true,
+        }
+}
+
+fn takes_equality(rule: &AttributeMapping, attribute: &Attribute) -> bool {
+    match (&rule.equality, attribute.kind.innermost()) {
+        (Some(Equality::Exact), _) => true,
+        (Some(Equality::Json), kind) => kind.is_text(),
+        (Some(Equality::JsonText | Equality::Subset), Kind::Json | Kind::Dynamic) => true,
+        (Some(Equality::Form(Form::Float32 | Form::Float64)), kind) => *kind == Kind::Number,
+        (Some(Equality::Form(Form::Quantity)), Kind::Scalar(_)) => true,
+        (_, kind) => *kind == Kind::String,
+    }
 }
