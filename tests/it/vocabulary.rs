@@ -26,7 +26,10 @@ const UNUSED: &[(&str, &str)] = &[
     ("Binding::constraints", "see `convergence::argument_rules`"),
     ("Constraint::of", "see `convergence::argument_rules`"),
     ("Constraint::at", "see `convergence::argument_rules`"),
-    ("constraint", "see `convergence::argument_rules`"),
+    (
+        "constraint::constraint",
+        "see `convergence::argument_rules`",
+    ),
     ("Binding::read_only", "see `sweep::inferred`"),
     ("DataSource::expressions", "see `sweep::expressions`"),
     ("Action::expressions", "see `sweep::expressions`"),
@@ -43,7 +46,6 @@ const UNUSED: &[(&str, &str)] = &[
     ("Login::expired", SESSIONS),
     ("Login::logout", SESSIONS),
     ("LoginRequest::at_host", SESSIONS),
-    ("LoginRequest::parameters", SESSIONS),
     ("LoginOutput::matching", SESSIONS),
     ("LoginOutput::url_decoded", SESSIONS),
     (
@@ -334,7 +336,7 @@ const LEVELS: &[(usize, usize)] = &[
     (10, 516),
     (11, 535),
     (12, 541),
-    (13, 545),
+    (13, 553),
 ];
 
 #[test]

@@ -39,11 +39,16 @@ fn an_ephemeral_resource_closes_what_it_has_opened() {
     let calls = "post /roles/{id}/leases ttl id,secret
         delete /leases/{id} - -";
     let mapping = |parent: &str| {
-        format!("ephemeral: {{lease: {{open: 'POST /roles/{{{parent}}}/leases', close: 'DELETE /leases/{{id}}'}}}}")
+        format!(
+            "ephemeral: {{lease: {{open: 'POST /roles/{{{parent}}}/leases', close: 'DELETE /leases/{{id}}'}}}}"
+        )
     };
     let (model, messages) = lowered(&document(calls), &mapping("id"));
     assert!(model.is_none());
-    assert!(format!("{messages:?}").contains("`/roles/{role_id}/leases`"), "{messages:?}");
+    assert!(
+        format!("{messages:?}").contains("`/roles/{role_id}/leases`"),
+        "{messages:?}"
+    );
     let provider = declared::provider(&regenerated(None, &document(calls), &mapping("role_id")));
     let lease = provider.ephemeral_resources[0];
     let calls = [&lease.open, lease.close.as_ref().unwrap()];

@@ -53,16 +53,25 @@ fn declaration(mapping: &str) -> String {
 
 #[test]
 fn a_rule_gives_the_same_provider_as_an_entry() {
-    let exact = SAMPLES.iter().chain(WITHOUT_WILDCARD).map(|one| (one, "widget:NAME"));
+    let exact = SAMPLES
+        .iter()
+        .chain(WITHOUT_WILDCARD)
+        .map(|one| (one, "widget:NAME"));
     let patterns = SAMPLES.iter().map(|one| (one, "w*:NAME*"));
     let mut faults = Vec::new();
     for ((name, keys), selector) in exact.chain(patterns) {
         let by_entry = declaration(&mapping(7, &format!("attributes: {{{name}: {{{keys}}}}}")));
-        let rule = format!("rules: [{{match: '{}', {keys}}}]", selector.replace("NAME", name));
+        let rule = format!(
+            "rules: [{{match: '{}', {keys}}}]",
+            selector.replace("NAME", name)
+        );
         let by_rule = declaration(&(mapping(7, "at: /widgets") + &rule));
         if by_entry != by_rule {
             let mut pairs = by_entry.lines().zip(by_rule.lines());
-            faults.push(format!("{rule}: {:?}", pairs.find(|(one, other)| one != other)));
+            faults.push(format!(
+                "{rule}: {:?}",
+                pairs.find(|(one, other)| one != other)
+            ));
         }
     }
     assert!(faults.is_empty(), "{}", faults.join("\n"));

@@ -18,7 +18,8 @@ use crate::lower::reference::stated_path;
 use crate::lower::schema::description;
 use crate::mapping::{EphemeralMapping, Extent, OperationMapping, ResourceMapping};
 use crate::model::{
-    AttributeMap, Body, Ephemeral, Expires, Fact, Method, Operation, Presence, Provider, Reason, Slot,
+    AttributeMap, Body, Ephemeral, Expires, Fact, Method, Operation, Presence, Provider, Reason,
+    Slot,
 };
 use std::collections::BTreeMap;
 
@@ -90,7 +91,7 @@ pub fn lower(
         context,
         name,
         open: &open.path,
-bound: &invocation.bound,
+        bound: &invocation.bound,
         attribute_keys: &entry.about,
     };
     let mut follow = |entry: Option<&OperationMapping>| {
@@ -145,7 +146,11 @@ impl FollowUp<'_> {
     /// The parent in the open request that only has the same name as `parameter` of `path`: the role of
     /// `POST /roles/{id}/leases`, for `DELETE /leases/{id}`.
     fn other_parent(&self, path: &str, parameter: &str) -> Option<Slot> {
-        let find = |path: &str| Slot::all(path).into_iter().find(|slot| slot.name == parameter);
+        let find = |path: &str| {
+            Slot::all(path)
+                .into_iter()
+                .find(|slot| slot.name == parameter)
+        };
         let (opened, own) = (find(self.open)?, find(path)?);
         let is_parent = opened.follows_plural && !self.open.ends_with(&format!("{{{parameter}}}"));
         (is_parent && own.follows_plural && !own.may_be(&opened)).then_some(opened)
@@ -178,22 +183,28 @@ impl FollowUp<'_> {
         let noun = infer::fixed_segments(&call.path).first().copied();
         let noun = crate::naming::singular(noun.unwrap_or(self.name));
         let (stated, mut bound) = (stated_path::bound(Some(entry), call), BTreeMap::new());
-for parameter in infer::parameters(&call.path) {
-let parent = self.other_parent(&call.path, &parameter);
-let in_open = self.bound.get(&parameter);
-let same = stated.get(&parameter).or(in_open.filter(|_| parent.is_none())).cloned();
-let name = same.or_else(|| {
+        for parameter in infer::parameters(&call.path) {
+            let parent = self.other_parent(&call.path, &parameter);
+            let in_open = self.bound.get(&parameter);
+            let same = stated
+                .get(&parameter)
+                .or(in_open.filter(|_| parent.is_none()))
+                .cloned();
+            let name = same.or_else(|| {
                 let mut all = id_names::candidates(&parameter, self.name);
                 all.extend(id_names::candidates(&parameter, &noun));
                 all.iter()
                     .map(|name| renaming::followed(name, self.attribute_keys))
                     .find(|name| scalar(attributes, name) && Some(name) != in_open)
-});
-let Some(name) = name else {
-if let Some(parent) = parent {
-sink.push(self.parent_as_id(&parent, &call.call()).at(&entry.position, ""));
-continue;
-}
+            });
+            let Some(name) = name else {
+                if let Some(parent) = parent {
+                    sink.push(
+                        self.parent_as_id(&parent, &call.call())
+                            .at(&entry.position, ""),
+                    );
+                    continue;
+                }
                 let message = format!(
                     "no attribute of `{}` supplies `{{{parameter}}}` of `{}`",
                     self.name,

@@ -130,15 +130,18 @@ pub fn lower(
 fn bind_path(
     context: Context<'_>,
     call: &openapi::Operation,
-(request_keys, entry): (&OperationMapping, Option<&ResourceMapping>),
+    (request_keys, entry): (&OperationMapping, Option<&ResourceMapping>),
     name: &str,
     attributes: &mut AttributeMap,
 ) -> Result<BTreeMap<String, String>, String> {
-    let (stated, mut bound) = (stated_path::bound(Some(request_keys), call), BTreeMap::new());
-let is_in_entry = |name: &String| {
-let mut all = entry.iter().flat_map(|entry| &entry.attributes);
-all.any(|(own, keys)| own == name || keys.rename.as_ref() == Some(name))
-};
+    let (stated, mut bound) = (
+        stated_path::bound(Some(request_keys), call),
+        BTreeMap::new(),
+    );
+    let is_in_entry = |name: &String| {
+        let mut all = entry.iter().flat_map(|entry| &entry.attributes);
+        all.any(|(own, keys)| own == name || keys.rename.as_ref() == Some(name))
+    };
     for parameter in infer::parameters(&call.path) {
         let attribute = path_attribute(context, call, &parameter, name);
         let Some((mut name, attribute)) = attribute else {
@@ -154,7 +157,7 @@ all.any(|(own, keys)| own == name || keys.rename.as_ref() == Some(name))
         if let Some(written) = stated.get(&parameter)
             && attributes.contains_key(&name)
             && !attributes.contains_key(written)
-&& !is_in_entry(written)
+            && !is_in_entry(written)
         {
             name.clone_from(written);
         }

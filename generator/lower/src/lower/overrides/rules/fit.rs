@@ -41,7 +41,13 @@ pub fn keys<'r>(
     attribute: &Attribute,
     outcome: Option<&Attribute>,
 ) -> Vec<&'r str> {
-    let fit = Fit { rule, settings: &rule.settings, target, attribute, outcome };
+    let fit = Fit {
+        rule,
+        settings: &rule.settings,
+        target,
+        attribute,
+        outcome,
+    };
     let fits = |key: &&str| match SettingsKey::named(key) {
         Some(SettingsKey::Ignore) => true,
         _ if attribute.presence == Presence::Constant => false,
@@ -72,11 +78,15 @@ impl Fit<'_> {
             Key::From => self.converts(Direction::FromResponse) && self.has_properties(),
             Key::To => self.converts(Direction::ToRequest) && self.has_properties(),
             Key::RenameFrom => self.has_properties(),
-            Key::Variants | Key::MaxDepth => attribute.kind.object().is_some() && owner != Owner::Call,
+            Key::Variants | Key::MaxDepth => {
+                attribute.kind.object().is_some() && owner != Owner::Call
+            }
             Key::Rename => target.is_followed || owner == Owner::DataSource,
             Key::Version => is_tracked && self.outcome.is_some_and(|one| one.write_only),
             Key::Block => target.is_followed && can_be_block(attribute, self.settings.block),
-            Key::Own => is_tracked && self.is_input() && self.outcome.is_some_and(has_distinct_elements),
+            Key::Own => {
+                is_tracked && self.is_input() && self.outcome.is_some_and(has_distinct_elements)
+            }
             Key::KeptBy => owner == Owner::Resource && self.is_input(),
             Key::Undocumented => attribute.is(Fact::MappedSchema),
         }
@@ -87,7 +97,8 @@ impl Fit<'_> {
         let (settings, owner) = (self.settings, self.target.owner);
         let is_resource = owner == Owner::Resource;
         let is_free = self.is_input() && !self.is_path();
-        let is_like_entry = is_resource && is_exact(self.rule) && (self.is_input() || settings.presence.is_some());
+        let is_like_entry =
+            is_resource && is_exact(self.rule) && (self.is_input() || settings.presence.is_some());
         let in_plans = |fits: fn(&AttributeMapping, &Attribute) -> bool| {
             is_resource && self.outcome.is_some_and(|one| fits(settings, one))
         };
@@ -95,8 +106,12 @@ impl Fit<'_> {
             Key::Ignore | Key::Sensitive | Key::Description | Key::Deprecated => true,
             Key::Required | Key::Optional | Key::Computed | Key::Replace if is_like_entry => true,
             Key::Required | Key::Optional => is_free,
-            Key::Computed if settings.presence == Some(Presence::Computed) => is_resource && !self.is_path(),
-            Key::Const | Key::Hide if owner == Owner::DataSource => is_exact(self.rule) && settings.hide,
+            Key::Computed if settings.presence == Some(Presence::Computed) => {
+                is_resource && !self.is_path()
+            }
+            Key::Const | Key::Hide if owner == Owner::DataSource => {
+                is_exact(self.rule) && settings.hide
+            }
             Key::Computed | Key::Default | Key::Const | Key::Hide => is_resource && is_free,
             Key::WriteOnly => owner == Owner::DataSource || is_resource && is_free,
             Key::Read => owner != Owner::Call,
@@ -106,7 +121,8 @@ impl Fit<'_> {
                 self.is_input() && self.outcome.is_some_and(is_valid)
             }
             Key::Validate => {
-                let fits = |one: &Attribute| constraints::misfit(one, &settings.validators).is_none();
+                let fits =
+                    |one: &Attribute| constraints::misfit(one, &settings.validators).is_none();
                 self.is_input() && self.outcome.is_some_and(fits)
             }
             Key::Order if keyed_map::is_requested(self.attribute, settings) => self.can_be_map(),
@@ -139,7 +155,8 @@ impl Fit<'_> {
     fn converts(&self, direction: Direction) -> bool {
         let (settings, attribute) = (self.settings, self.attribute);
         let has_expression = settings.expression(direction).is_some();
-        let needs_input = matches!(direction, Direction::ToRequest) && (self.has_form() || has_expression);
+        let needs_input =
+            matches!(direction, Direction::ToRequest) && (self.has_form() || has_expression);
         let misfits = [
             needs_input && !self.is_input(),
             self.has_form() && !wire_form::fits(attribute),
@@ -219,8 +236,10 @@ pub fn relax_set(entry: &mut AttributeMapping, attribute: &Attribute) {
 }
 
 fn is_set_by_server(attribute: &Attribute) -> bool {
-    matches!(attribute.presence, Presence::Computed | Presence::OptionalComputed)
-        || attribute.reset == Some(crate::model::Reset::Empty)
+    matches!(
+        attribute.presence,
+        Presence::Computed | Presence::OptionalComputed
+    ) || attribute.reset == Some(crate::model::Reset::Empty)
 }
 
 fn takes_replace(rule: &AttributeMapping, attribute: &Attribute) -> bool {
@@ -233,8 +252,10 @@ fn takes_clear(rule: &AttributeMapping, attribute: &Attribute) -> bool {
         attribute.kind,
         Kind::Integer | Kind::Number | Kind::Boolean | Kind::Json | Kind::Dynamic
     );
-    matches!(attribute.presence, Presence::Optional | Presence::OptionalComputed)
-        && (has_empty || rule.clear != Some(Clear::Empty))
+    matches!(
+        attribute.presence,
+        Presence::Optional | Presence::OptionalComputed
+    ) && (has_empty || rule.clear != Some(Clear::Empty))
 }
 
 fn takes_order(rule: &AttributeMapping, attribute: &Attribute) -> bool {
