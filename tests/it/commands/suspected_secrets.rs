@@ -190,3 +190,12 @@ fn a_lock_is_stable_and_a_newly_hidden_value_is_reported() {
     };
     assert!(elements(&diff["changes"]).iter().any(is_reported), "{diff}");
 }
+
+#[test]
+fn the_key_of_another_type_is_no_secret() {
+    let document = include_str!(
+        "../../scenarios/apply/secrets/qualified-identifier-key-is-not-a-secret/openapi.yaml"
+    );
+    let model = crate::golden::model_of(document.to_owned(), None, "acme");
+    assert!(!model.resources["acme_shelf"].attributes["warehouse_acme_key"].sensitive);
+}

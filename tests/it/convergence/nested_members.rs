@@ -1,4 +1,4 @@
-//! Members of nested objects that no read returns, or that allow only one value.
+//! Members of nested objects that no read returns, that allow only one value, or that the server sorts.
 
 use super::api::{Store, api, document};
 use crate::language::regenerated;
@@ -117,4 +117,25 @@ fn a_lock_keeps_its_constant() {
         .attributes
         .find("when_full.action");
     assert_eq!(action.unwrap().presence, Presence::Constant);
+}
+
+#[tokio::test]
+async fn an_inner_list_that_the_server_sorts_gets_no_warning() {
+    let text = json!({"type": "string"});
+    let bin =
+        json!({"type": "object", "required": ["name"], "properties": {"name": text, "note": text}});
+    let row = object("bins", json!({"type": "array", "items": bin}));
+    let document = document("put", json!({"rows": {"type": "array", "items": row}}));
+    let sort = |widget: &mut Json| {
+        let bins = widget["rows"][0]["bins"].as_array_mut().unwrap();
+        bins.sort_by_key(|one| one["name"].to_string());
+    };
+    let mut api = api(&document, "version: 7", move |store, line, body| {
+        store.editing(line, body, sort)
+    })
+    .await;
+    let bins = json!([{"name": "z", "note": "last"}, {"name": "a"}]);
+    api.converges(&json!({"name": "w", "rows": [{"kind": "top", "bins": bins}]}))
+        .await;
+    assert_eq!(api.first()["rows"][0]["bins"][0]["name"], "a");
 }

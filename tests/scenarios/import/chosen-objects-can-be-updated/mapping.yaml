@@ -1,0 +1,1 @@
+provider: {default_values: [metadata.labels]}
