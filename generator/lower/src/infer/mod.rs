@@ -89,7 +89,7 @@ pub use pagination::{is_page_parameter, paging, paging_by_pair};
 pub(crate) use path_template::without_format;
 pub use path_template::{fixed_segments, key, parameters, shared_parameters};
 pub use request_fields::takes_object;
-pub use safety::{changes_existing, is_described_as_upsert};
+pub use safety::{changes_existing, client_errors, is_described_as_upsert};
 pub(crate) use slashes::keep_slashes;
 
 pub use unions::flat;

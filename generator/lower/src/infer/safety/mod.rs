@@ -9,7 +9,7 @@ mod upsert;
 
 pub use collection::changes_existing;
 pub(crate) use intent::{is_search, links};
-pub use upsert::is_described_as_upsert;
+pub use upsert::{client_errors, is_described_as_upsert};
 pub(crate) use upsert::{only_creates, refuses_key};
 
 use super::{Form, Proposal, line};

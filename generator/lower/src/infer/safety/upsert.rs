@@ -239,7 +239,7 @@ pub(crate) fn refuses_key(api: &Api, create: &Operation) -> bool {
 }
 
 /// The status and the words of the description of each 4xx response. The operation itself has only the successful ones.
-fn client_errors(api: &Api, operation: &Operation) -> Vec<(String, Vec<String>)> {
+pub fn client_errors(api: &Api, operation: &Operation) -> Vec<(String, Vec<String>)> {
     let file = api.sources.file(operation.position.file);
     let all = file.at(&operation.position.pointer.child("responses"));
     let errors = all
