@@ -26,8 +26,8 @@ fn bakery(mapping: &str) -> Project {
     let mut paths = resource("/oven-racks", "Rack");
     let mut schemas = schema("Rack", "oven_id");
     for number in 0..25 {
-        paths += &resource(&format!("/kind{number}-loaves"), &format!("Loaf{number}"));
-        schemas += &schema(&format!("Loaf{number}"), "crust");
+        paths += &resource(&format!("/kind{number}-buns"), &format!("Bun{number}"));
+        schemas += &schema(&format!("Bun{number}"), "crust");
     }
     let document = OVENS.replace("components:\n", &format!("{paths}components:\n")) + &schemas;
     let project = Project::new(&document);
@@ -58,9 +58,9 @@ fn a_sheet_and_an_explanation_are_those_of_the_whole_provider() {
 #[test]
 fn only_the_errors_of_near_types_stop_it() {
     let misspelled = "{attributes: {crumb: {replace: true}}}";
-    let project = bakery(&format!("resources: {{kind3_loaf: {misspelled}}}\n"));
+    let project = bakery(&format!("resources: {{kind3_bun: {misspelled}}}\n"));
     project.text("review oven");
-    assert_has(&project.error("review kind3_loaf"), &["`crumb`"]);
+    assert_has(&project.error("review kind3_bun"), &["`crumb`"]);
     assert_has(&project.error("review"), &["`crumb`"]);
     project.write(
         "mapping.yaml",
@@ -75,7 +75,7 @@ fn a_line_shows_its_effect_and_is_refused_if_a_rule_no_longer_matches() {
     let line = "resources: {oven: {attributes: {name: {replace: true}}}}";
     let printed = set(&project, &[line], 0);
     assert_has(&printed.out, &["forces replacement"]);
-    assert!(!printed.out.contains("loaf"), "{}", printed.out);
+    assert!(!printed.out.contains("bun"), "{}", printed.out);
     assert!(!printed.err.contains("matches"), "{}", printed.err);
 
     let line = "resources: {oven: {attributes: {heat: {computed: true}}}}";

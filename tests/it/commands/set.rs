@@ -36,7 +36,7 @@ fn a_line_is_merged_once_with_its_reason_and_shows_its_effect_and_its_question()
         &printed,
         &[
             "mapping.yaml now has the line\n",
-            "+ POST /ovens/{id}/warm",
+            "+ POST /ovens/ID/warm",
             "[value.reset/heat]",
         ],
     );
