@@ -124,6 +124,8 @@ pub(super) fn add_types(
     let mut used = vec![false; api.operations.len()];
     let names = only.and_then(|part| part.names);
     proposals.retain(|proposal| names.is_none_or(|names| names.contains(&*proposal.name)));
+    // That depends on all proposals, also on those that a vicinity lacks.
+    let optional = optional_names(context, &proposals);
     let out_of_reach = match only.and_then(|part| part.vicinity) {
         Some(vicinity) => vicinity.narrow(context, &mut proposals),
         None => vec![false; api.operations.len()],
@@ -131,7 +133,14 @@ pub(super) fn add_types(
     for (decided, _) in decided.iter_mut().zip(&out_of_reach).filter(|(_, is)| **is) {
         decided.get_or_insert(OUT_OF_REACH);
     }
-    let split_names = add_proposals(context, locked, &proposals, provider, &mut used, sink);
+    let split_names = add_proposals(
+        context,
+        locked,
+        (&proposals, &optional),
+        provider,
+        &mut used,
+        sink,
+    );
     if names.is_some() {
         return braces::respell(provider, mapping);
     }
@@ -216,22 +225,29 @@ fn screened(context: Context<'_>, mut proposals: Vec<Proposal>, sink: &mut Sink)
     proposals
 }
 
+/// The names of the proposals whose data sources are opt-in.
+fn optional_names(context: Context<'_>, proposals: &[Proposal]) -> BTreeSet<String> {
+    let is_optional = opt_in::find(context.api, context.mapping, proposals);
+    let optional = proposals.iter().zip(is_optional).filter(|(_, is)| *is);
+    optional.map(|(one, _)| one.name.clone()).collect()
+}
+
 /// Adds the types of all proposals, and returns the names of the resources that were split off by variant.
 fn add_proposals(
     context: Context<'_>,
     locked: &Lock<'_>,
-    proposals: &[Proposal],
+    (proposals, optional): (&[Proposal], &BTreeSet<String>),
     provider: &mut Provider,
     used: &mut [bool],
     sink: &mut Sink,
 ) -> BTreeSet<String> {
     let mut split_names = BTreeSet::new();
-    let is_optional = opt_in::find(context.api, context.mapping, proposals);
-    let (optional, others): (Vec<_>, Vec<_>) =
-        proposals.iter().zip(is_optional).partition(|(_, is)| *is);
-    for (proposal, is_optional) in others.into_iter().chain(optional) {
+    let is_optional = |proposal: &Proposal| optional.contains(&proposal.name);
+    let (last, first): (Vec<&Proposal>, Vec<&Proposal>) =
+        proposals.iter().partition(|one| is_optional(one));
+    for proposal in first.into_iter().chain(last) {
         // Data sources become opt-in only if the API has resources, and released ones stay.
-        if is_optional && !provider.resources.is_empty() {
+        if is_optional(proposal) && !provider.resources.is_empty() {
             let reads = [proposal.read, proposal.list].into_iter().flatten();
             let pinned = &context.objects.pinned;
             context

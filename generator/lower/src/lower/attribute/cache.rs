@@ -17,8 +17,8 @@ use crate::source::Position;
 use std::cell::{Cell, OnceCell, RefCell};
 use std::collections::{BTreeSet, HashMap};
 
-/// The most schemas in the cache; each keeps its converted schemas alive. Kubernetes uses 600 in turn.
-const MAX_SCHEMAS: usize = 1000;
+/// The most schemas in the cache; each keeps its converted schemas alive.
+const MAX_SCHEMAS: usize = 200;
 /// The most results for one schema.
 const MAX_USES: usize = 8;
 

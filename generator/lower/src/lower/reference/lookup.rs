@@ -84,6 +84,12 @@ fn matches(pattern: &str, operation: &openapi::Operation) -> bool {
         Some((method, path)) => (Some(method), path.trim()),
         None => (None, pattern),
     };
+    // Most patterns differ in their plain first segments, which spares the copies below.
+    let plain = path.split(['*', '{', '#', ':']).next().unwrap_or_default();
+    let start = plain.rsplit_once('/').map_or("", |(start, _)| start);
+    if !operation.path.starts_with(start.trim_end_matches('/')) {
+        return false;
+    }
     let path = &infer::with_version_of(path, &operation.path);
     let same = glob::path(&infer::key(path), &infer::key(&operation.path));
     path.contains('/') && same && method.is_none_or(|method| method == operation.method.as_str())
