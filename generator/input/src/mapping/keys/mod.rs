@@ -77,6 +77,8 @@ pub enum Trait {
     OfArguments,
     /// It decides where, whether or as which type an attribute is read.
     Reads,
+    /// It decides how an argument is cleared, so the live test proposes no other key that does.
+    Clears,
 }
 
 pub struct Key {

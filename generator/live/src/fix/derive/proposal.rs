@@ -7,20 +7,15 @@
 //! ```
 
 use crate::draft::ACTIONS;
+use gen_input::mapping::keys::{ATTRIBUTE, Trait};
 use gen_search::tree;
 use serde_json::Value as Json;
 
 /// Mapping keys that decide how an argument is cleared. If the mapping sets one, no other is proposed.
-pub const CLEARING_KEYS: [&str; 8] = [
-    "default",
-    "computed",
-    "optional",
-    "required",
-    "clear",
-    "const",
-    "own",
-    "write_only",
-];
+pub fn clearing_keys() -> Vec<&'static str> {
+    let keys = ATTRIBUTE.keys().filter(|key| key.is(Trait::Clears));
+    keys.map(|key| key.name).collect()
+}
 
 /// Mapping entries of one resource that belong together.
 #[derive(Clone, Debug, PartialEq)]
@@ -152,7 +147,7 @@ fn conflicts(keys: &[String], other: &[String]) -> bool {
     if appends {
         return false;
     }
-    let clears = |keys: &[String]| keys.len() == 3 && CLEARING_KEYS.contains(&keys[2].as_str());
+    let clears = |keys: &[String]| keys.len() == 3 && ATTRIBUTE.has(&keys[2], Trait::Clears);
     let clear_same_attribute = clears(keys) && clears(other) && keys[..2] == other[..2];
     keys == other || clear_same_attribute
 }

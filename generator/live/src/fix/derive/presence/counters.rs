@@ -8,7 +8,7 @@
 use crate::fix::derive::evidence::{
     differs_between_objects, in_update, is_stored_by_create, side_effects,
 };
-use crate::fix::derive::proposal::CLEARING_KEYS;
+use crate::fix::derive::proposal::clearing_keys;
 use crate::fix::derive::{Facts, Fix};
 use crate::plan::{TestPlan, candidates, is_stated};
 use crate::table::trace::Trace;
@@ -48,7 +48,7 @@ fn counter(facts: &Facts, path: &str) -> Option<Counter> {
     let is_filled_in =
         !facts.is_configured(path) && !initial.is_null() && !facts.has_token(&initial);
     // A key such as `default` or `computed` in the user's mapping has already decided who sets the value.
-    if !can_count || !is_filled_in || is_stated(attribute, &CLEARING_KEYS) {
+    if !can_count || !is_filled_in || is_stated(attribute, &clearing_keys()) {
         return None;
     }
     let pattern = if grows_with_each_write(facts, path) {

@@ -8,7 +8,7 @@
 use crate::fix::derive::evidence::{
     is_stored_by_create, is_stored_by_update, updates_anything, working_removals,
 };
-use crate::fix::derive::proposal::CLEARING_KEYS;
+use crate::fix::derive::proposal::clearing_keys;
 use crate::fix::derive::{Facts, Fix, Need};
 use crate::plan::{TestPlan, is_stated};
 use crate::table::{Argument, Table, Write};
@@ -26,7 +26,7 @@ pub fn needs(facts: &Facts) -> Vec<Need> {
         let is_decided = if facts.table.is_of_format_1 {
             attribute.is_mapped()
         } else {
-            is_stated(attribute, &CLEARING_KEYS)
+            is_stated(attribute, &clearing_keys())
         };
         if attribute.presence != Presence::Required && !is_decided {
             let evidence = "the server rejects a create without it";

@@ -18,7 +18,7 @@ use crate::fix::derive::evidence::{
     is_stored_by_update, side_effects, usual_removal, working_removals,
 };
 use crate::fix::derive::facts::has_own_property;
-use crate::fix::derive::proposal::CLEARING_KEYS;
+use crate::fix::derive::proposal::clearing_keys;
 use crate::fix::derive::{Facts, Need};
 use crate::plan::{is_argument, is_stated, number_may_refer};
 use crate::table::{Argument, Write};
@@ -169,7 +169,7 @@ fn added_elements<'a>(facts: &Facts<'a>) -> Vec<AddedElement<'a>> {
 /// Whether the mapping leaves the argument's default and clearing open. An `optional` that this run has added leaves
 /// them open too.
 fn is_left_open(facts: &Facts, candidate: &Candidate) -> bool {
-    let mut keys = CLEARING_KEYS.to_vec();
+    let mut keys = clearing_keys();
     if facts.table.made_optional.contains(&candidate.path) {
         keys.retain(|key| *key != "optional");
     }

@@ -8,7 +8,7 @@
 
 use crate::body;
 use crate::fix::derive::evidence::side_effects;
-use crate::fix::derive::proposal::CLEARING_KEYS;
+use crate::fix::derive::proposal::clearing_keys;
 use crate::fix::derive::{Facts, Fix, Need};
 use crate::plan::is_stated;
 use gen_model::model::{Attribute, Kind, PlanRule, Presence};
@@ -88,7 +88,7 @@ pub fn derived_secrets(facts: &Facts) -> Vec<Need> {
     let is_open_secret = |attribute: &Attribute| {
         attribute.sensitive
             && attribute.presence == Presence::Optional
-            && !is_stated(attribute, &CLEARING_KEYS)
+            && !is_stated(attribute, &clearing_keys())
     };
     let mut needs = Vec::new();
     for path in side_effects(facts) {
