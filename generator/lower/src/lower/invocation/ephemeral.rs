@@ -164,8 +164,10 @@ impl FollowUp<'_> {
         );
         let written = format!("{{{}}}", parent.namesake().unwrap_or_default());
         Diagnostic::error(Code::MappingUnmatched, message).help(format!(
-            "write the path of `open` as `{}`, or the attribute that has the id in place of `{parameter}` here",
-            self.open.replace(&parameter, &written)
+            "write the path of `open` as `{}`, or the attribute that has the id in place of `{parameter}` here; \
+             with a lock, then regenerate with `--update {}`",
+self.open.replace(&parameter, &written),
+self.name
         ))
     }
 
