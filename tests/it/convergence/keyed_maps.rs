@@ -299,9 +299,11 @@ async fn a_state_is_upgraded_to_maps_through_a_rename_and_back() {
     model = regenerated(Some(&model), &document, &mapping(&[]));
     assert_eq!(model.resources["acme_widget"].schema_version, 3);
     upgrade(&mut api, &model).await;
-    let sorted = config(json!([list["shelves"][1], list["shelves"][0]]));
-    api.plan(&sorted).await.expect_empty();
-    assert_eq!(state(&api, "/shelves/0/password"), "hush");
+    api.core.refresh(WIDGET).await.unwrap();
+    let shelf = state(&api, "/shelves/1");
+    assert_eq!(shelf["label"], "b");
+    assert_eq!(shelf["password"], "hush");
+    assert_eq!(shelf["slots"], json!([{"port": 1, "width": 2}]));
 }
 
 #[tokio::test]

@@ -45,6 +45,8 @@ pub(crate) struct Record {
     pub memory: Arc<Memory>,
     /// The values that renew and close an ephemeral resource. Terraform never writes these to a file.
     pub open: Option<Json>,
+    /// The order of the lists that Terraform sees as maps (see `resource::wrappers::keyed_maps`).
+    pub order: Option<Json>,
     /// The outline of the configuration that an update was planned from. Only a plan has it, and no state.
     pub planned: Option<Json>,
     /// The argument that the state has as null until an update has got through its follow-ups.
@@ -93,6 +95,7 @@ impl Record {
             is_half_made: json("half_made").is_some(),
             memory: Arc::new(json("observed").map(Memory::decode).unwrap_or_default()),
             open: json("open"),
+            order: json("order"),
             planned: json("planned"),
             resend: string("resend"),
             singleton: json("singleton").is_some(),
@@ -156,6 +159,9 @@ impl Record {
         }
         if self.open != loaded.open {
             set("open", self.open.clone());
+        }
+        if self.order != loaded.order {
+            set("order", self.order.clone());
         }
         if self.configured != loaded.configured {
             set("configured", self.configured.clone());

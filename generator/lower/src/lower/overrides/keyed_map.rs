@@ -1,6 +1,6 @@
 //! Applies `type: map` to a list of objects, which Terraform then sees as a map by the `key` under `order`.
 //!
-//! ```yaml
+//! ```text
 //! shelves: {type: map, order: {key: label}}
 //! ```
 //!

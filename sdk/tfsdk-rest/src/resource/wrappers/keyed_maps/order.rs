@@ -8,12 +8,11 @@
 
 use super::Maps;
 use crate::declaration::Attribute;
+use crate::private_state::Record;
 use crate::value::from_text;
 use std::collections::BTreeMap;
 use tfsdk::value::json::Json;
 use tfsdk::{AttributePath, PrivateState, Step, Value};
-
-const PRIVATE_KEY: &str = "order";
 
 /// The keys of each list that is not sorted, by its presented path.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -76,8 +75,7 @@ impl Order {
 
     /// What cannot be read counts as absent.
     pub(super) fn load(private: &PrivateState) -> Self {
-        let bytes = private.get_key(PRIVATE_KEY).ok().flatten();
-        let json = bytes.and_then(|bytes| Json::parse_bytes(bytes).ok());
+        let json = Record::load(private).order;
         let lists = json.iter().filter_map(Json::as_object).flatten();
         let lists = lists.map(|(path, keys)| {
             let keys = keys.as_array().unwrap_or_default().iter();
@@ -88,12 +86,11 @@ impl Order {
 
     pub(super) fn save(&self, private: &mut PrivateState) {
         let lists = self.0.iter().map(|(path, keys)| (path, keys.clone()));
-        let text = match self.is_empty() {
-            // An empty value removes the key.
-            true => String::new(),
-            false => lists.collect::<Json>().to_string(),
+        let loaded = Record::load(private);
+        let record = Record {
+            order: (!self.is_empty()).then(|| lists.collect::<Json>()),
+            ..loaded.clone()
         };
-        // The key is not reserved, and the text is JSON.
-        let _ = private.set_key(PRIVATE_KEY, text.as_bytes());
+        record.save(&loaded, private);
     }
 }
