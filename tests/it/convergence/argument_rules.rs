@@ -59,7 +59,7 @@ async fn a_rule_sees_the_twin_and_shows_no_value() {
     let mut api = with(
         r#"{attributes: {password: {write_only: twin}}, relations: [
             {jq: '.mode != "local" or .password != null', message: local needs a password},
-            {jq: 'if .password == "q7x" then error(.password) else true end', message: weak}]}"#,
+            {jq: 'if (.password | length) == 3 then error(.password) else true end', message: weak}]}"#,
     )
     .await;
     let twin =

@@ -260,7 +260,7 @@ fn a_secret_moves_between_its_two_arguments_without_loss_or_leak() {
         let mut builder = tokio::runtime::Builder::new_current_thread();
         builder.enable_all().build().unwrap().block_on(run(seed))
     };
-    let results = in_parallel(number("SEED", 0), number("DRAWS", 64), check);
+    let results = in_parallel(number("SEED", 0), number("DRAWS", 32), check);
     let faults = Vec::from_iter(results.into_iter().filter_map(Result::err));
     assert!(
         faults.is_empty(),

@@ -49,7 +49,8 @@ impl Lifecycle<'_> {
                 return None;
             }
         }
-        sample.other.take_if(|(value, _)| !is_valid(value));
+        let own = &sample.value;
+        (sample.other).take_if(|(other, _)| other == own || !is_valid(other));
         Some(sample)
     }
 
