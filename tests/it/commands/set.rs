@@ -183,3 +183,19 @@ fn a_line_shows_the_requests_that_it_changes() {
     assert_has(&printed, &["+ POST /ovens {", r#""fuel":"gas""#]);
     assert!(!printed.contains("(default)"), "{printed}");
 }
+
+#[test]
+fn a_changed_request_shows_only_the_headers_that_differ() {
+    let project = Project::new(&OVENS.replace("application/json", "application/ld+json"));
+    project.write("mapping.yaml", MAPPING);
+    let line = "resources: {oven: {attributes: {heat: {computed: true}}}}";
+    assert_has(
+        &set(&project, &[line], 0).out,
+        &[r#"+ POST /ovens {"name":"NAME"}"#],
+    );
+    let line = "resources: {oven: {create: {headers: {x-mode: slow}}}}";
+    assert_has(
+        &set(&project, &[line], 0).out,
+        &["+ POST /ovens [x-mode: slow] {"],
+    );
+}

@@ -56,7 +56,7 @@ pub fn between(before: &Provider, after: &Provider) -> Vec<Changed> {
 
 /// Pairs each new request with an old one of the same step.
 fn compare(mut old: Vec<&Step>, mut new: Vec<&Step>) -> Vec<ChangedStep> {
-    let sent = |step: &Step| (step.step.clone(), head(step), step.body.clone());
+    let sent = |step: &Step| (step.step.clone(), head(step, |_| true), step.body.clone());
     let known = BTreeSet::from_iter(old.iter().copied().map(sent));
     let kept = BTreeSet::from_iter(new.iter().copied().map(sent));
     old.retain(|step| !kept.contains(&sent(step)));
@@ -79,10 +79,9 @@ fn compare(mut old: Vec<&Step>, mut new: Vec<&Step>) -> Vec<ChangedStep> {
     changed
 }
 
-/// All of a request but its body.
-fn head(step: &Step) -> String {
-    let headers = step.headers.iter();
-    let headers = headers.filter(|(_, value)| value != "application/json");
+/// All of a request but its body, with the headers that are shown.
+fn head(step: &Step, is_shown: impl Fn(&(String, String)) -> bool) -> String {
+    let headers = step.headers.iter().filter(|header| is_shown(header));
     let headers = headers.map(|(name, value)| format!(" [{name}: {value}]"));
     let error = step
         .error
@@ -92,16 +91,21 @@ fn head(step: &Step) -> String {
     format!("{} {}{rest}", step.method, step.target)
 }
 
+/// The request, without the headers that the `other` has too.
 fn line(step: &Step, other: Option<&Step>) -> String {
+    let head = head(step, |header| match other {
+        Some(other) => !other.headers.contains(header),
+        None => !header.1.ends_with("json"),
+    });
     let Some(body) = &step.body else {
-        return head(step);
+        return head;
     };
     let json = |step: &Step| serde_json::from_str::<Json>(step.body.as_ref()?).ok();
     match (json(step), other.and_then(json)) {
         (Some(own), Some(other)) if body.len().max(other.to_string().len()) > LONGEST_BODY => {
-            format!("{} {}", head(step), without_common(&own, &other))
+            format!("{head} {}", without_common(&own, &other))
         }
-        _ => format!("{} {body}", head(step)),
+        _ => format!("{head} {body}"),
     }
 }
 
