@@ -271,7 +271,7 @@ fn the_type_and_the_id_of_a_generic_reference_change_together() {
     ] {
         let shop = vans(properties, &["load_type", "load_id"], |call| {
             let (status, van) = call.usual();
-            if let Some(kind) = van["load_type"].as_str() {
+            if let Some(kind) = van["load_type"].as_str().filter(|_| call.method != "GET") {
                 let end = format!("/{kind}/{}", van["load_id"]);
                 assert!(
                     call.objects.keys().any(|path| path.ends_with(&end)),

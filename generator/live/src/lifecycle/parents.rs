@@ -7,6 +7,7 @@
 
 use super::Lifecycle;
 use crate::fixture::{Destroyed, Parent, ParentUpdate, State};
+use crate::marks;
 use crate::outcome::{Cause, Checked, Failure, Key, Step};
 use crate::server::Lookup;
 use tfsdk_testing::Action;
@@ -81,15 +82,21 @@ impl Lifecycle<'_> {
 
     /// Destroys one parent after another, until the server lets one go.
     async fn destroy_parents(&mut self) {
-        for parent in self.fixture.destroyable_parents() {
+        let mut parents = self.fixture.destroyable_parents();
+        // Once its parent is gone, only its marker can prove that the subject is the run's.
+        let is_marked =
+            !parents.is_empty() && marks::is_marked(&self.read().await, &self.subject.marker);
+        parents.retain(|parent| is_marked || parent.is_in_url);
+        for parent in parents {
             if !self.try_begin(Step::Disappears) {
                 return;
             }
             let state = self.fixture.terraform.state(&self.subject.address);
-            let goes_first = self
-                .fixture
-                .may_hide_child(&parent, &self.subject.marker)
-                .await;
+            let goes_first = !is_marked
+                || self
+                    .fixture
+                    .may_hide_child(&parent, &self.subject.marker)
+                    .await;
             if goes_first && !self.discard_subject().await {
                 return;
             }
