@@ -205,7 +205,7 @@ self.name
                         self.parent_as_id(&parent, &call.call())
                             .at(&entry.position, ""),
                     );
-                    continue;
+                    return None;
                 }
                 let message = format!(
                     "no attribute of `{}` supplies `{{{parameter}}}` of `{}`",
