@@ -205,6 +205,10 @@ async fn calls_go_to_the_servers_that_the_document_names() -> Result<(), Failure
     core.refresh(address).await?;
     assert_eq!(last(&reads, "GET").line, "GET /beds/1");
     api.put("/v3/beds/1", api.object("/beds/1"));
+    // The read that confirms the delete must reach the server that has deleted.
+    let read_endpoint = format!("{}/v3", api.url);
+    core.configure(json!({"endpoint": api.url, "account": "me", "read_endpoint": read_endpoint}))
+        .await?;
     core.destroy(address).await?;
     assert_eq!(last(&api, "DELETE").line, "DELETE /v3/beds/1");
     core.shut_down().await?;
