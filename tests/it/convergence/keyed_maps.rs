@@ -366,3 +366,30 @@ fn a_rule_makes_maps_of_the_lists_that_have_its_key() {
         assert_eq!(paths, ["shelves.slots"]);
     }
 }
+
+#[tokio::test]
+async fn an_upgrade_keeps_the_order_inside_a_map_of_the_api() {
+    let widget = &shelves("put")["paths"]["/widgets"]["post"]["requestBody"]["content"];
+    let list = &widget["application/json"]["schema"]["properties"]["shelves"];
+    let zone = json!({"type": "object", "properties": {"shelves": list}});
+    let zones = json!({"type": "object", "additionalProperties": zone});
+    let document = document("put", json!({"zones": zones}));
+    let storing =
+        |store: &mut super::api::Store, line: &str, body: &Json| store.respond(line, body);
+    let mut api = api(&document, &mapping(&[]), storing).await;
+    let listed = json!([{"label": "c"}, {"label": "b"}]);
+    api.converges(&json!({"name": "a", "zones": {"eu": {"shelves": listed}}}))
+        .await;
+
+    let lists = regenerated(None, &document, &mapping(&[]));
+    let line = format!("zones.{SHELVES}");
+    upgrade(
+        &mut api,
+        &regenerated(Some(&lists), &document, &mapping(&[&line])),
+    )
+    .await;
+    let mapped = json!({"b": {}, "c": {}});
+    api.converges(&json!({"name": "b", "zones": {"eu": {"shelves": mapped}}}))
+        .await;
+    assert_eq!(api.first()["zones"]["eu"]["shelves"], listed);
+}

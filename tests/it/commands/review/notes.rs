@@ -71,3 +71,17 @@ fn an_action_that_takes_no_argument_is_no_possible_update() {
     let rotation = edited(&rotation, "properties: {heat:", "properties: {reason:");
     assert!(!risks(&rotation).contains(RISK));
 }
+
+#[test]
+fn a_list_with_a_key_is_offered_as_a_map_unless_it_seems_ordered() {
+    let list = |name: &str, member: &str| {
+        format!(
+            "        {name}: {{type: array, items: {{type: object, properties: {{{member}: {{type: string}}}}}}}}\n"
+        )
+    };
+    let lists = list("racks", "name") + &list("steps", "name") + &list("trays", "colour");
+    let project = Project::new(&edited(OVENS, HEAT, &format!("{HEAT}{lists}")));
+    let sheet = project.text("review oven");
+    assert_has(&sheet, &["{racks: {type: map, order: {key: name}}}"]);
+    assert_eq!(sheet.matches("type: map").count(), 1, "{sheet}");
+}

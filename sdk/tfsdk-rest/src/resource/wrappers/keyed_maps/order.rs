@@ -6,8 +6,7 @@
 //! | none, or `b, c` | `a, b, c` | `a, b, c`: a sorted list stays sorted |
 //! | `c, b`, from an import or an upgraded list | `a, b, c` | `c, b, a`: new elements come last |
 
-use super::Maps;
-use crate::declaration::Attribute;
+use crate::declaration::{Attribute, Kind};
 use crate::private_state::Record;
 use crate::value::from_text;
 use std::collections::BTreeMap;
@@ -47,29 +46,37 @@ impl Order {
     }
 
     /// The order in which the JSON of a state has the keys. An upgrade from a list leaves them in the order of that.
-    pub(super) fn of_json(maps: &Maps, state: &Json) -> Self {
+    pub(super) fn of_json(attributes: &'static [Attribute], state: &Json) -> Self {
         let mut order = Self::default();
-        order.collect(maps, state, &AttributePath::root());
+        order.collect(&Kind::Object(attributes), state, &AttributePath::root());
         order
     }
 
-    fn collect(&mut self, maps: &Maps, json: &Json, path: &AttributePath) {
-        for (element, index) in json.as_array().unwrap_or_default().iter().zip(0..) {
-            self.collect(maps, element, &path.index(index));
-        }
-        for (name, node) in &maps.0 {
-            let Some(value) = json.get(name) else {
-                continue;
-            };
-            let path = path.attribute(*name);
-            let Some((key, entries)) = node.key.zip(value.as_object()) else {
-                self.collect(&node.inside, value, &path);
-                continue;
-            };
-            self.record(&path, key, entries.keys().cloned().collect());
-            for (text, entry) in entries {
-                self.collect(&node.inside, entry, &path.key(text));
+    fn collect(&mut self, kind: &Kind, json: &Json, path: &AttributePath) {
+        match (kind, json) {
+            (Kind::Object(members), Json::Object(_)) => {
+                for member in members.iter().filter(|one| !one.kind.members().is_empty()) {
+                    let (value, path) = (json.get(member.name), path.attribute(member.name));
+                    let value = value.unwrap_or(&Json::Null);
+                    if let Some((key, entries)) = member.map_key().zip(value.as_object()) {
+                        self.record(&path, key, entries.keys().cloned().collect());
+                    }
+                    self.collect(&member.kind, value, &path);
+                }
             }
+            (Kind::List(element) | Kind::Map(element), Json::Object(entries)) => {
+                for (text, entry) in entries {
+                    self.collect(element, entry, &path.key(text));
+                }
+            }
+            (_, Json::Array(elements)) => {
+                // A block may be a list of one object.
+                let element = kind.element().unwrap_or(kind);
+                for (one, index) in elements.iter().zip(0..) {
+                    self.collect(element, one, &path.index(index));
+                }
+            }
+            _ => {}
         }
     }
 

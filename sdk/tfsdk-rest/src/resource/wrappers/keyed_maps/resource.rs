@@ -118,7 +118,7 @@ impl Shared {
             .copied()
             .map(text)
             .collect();
-        let order = Order::of_json(&self.maps, &state);
+        let order = Order::of_json(self.declaration.attributes, &state);
         self.upgraded().insert(identifiers, order);
     }
 
