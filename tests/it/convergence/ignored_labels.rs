@@ -159,3 +159,57 @@ async fn a_key_leaves_an_earlier_state_and_cannot_be_configured() {
     api.converges(&config).await;
     assert_eq!(api.first()["labels"], json!({"owner": "ops"}));
 }
+
+/// `metadata` is computed because of its `uid`, so removing it plans all of it as unknown.
+#[tokio::test]
+async fn ignored_entries_survive_the_removal_of_a_computed_object_around_them() {
+    let members = json!({"labels": map().0, "note": {"type": "string"}, "uid": {"type": "string", "readOnly": true}});
+    let properties = json!({"metadata": {"type": "object", "properties": members}});
+    let respond = |store: &mut Store, line: &str, body: &Json| {
+        store.editing(line, body, |widget| widget["metadata"]["uid"] = json!("u1"))
+    };
+    let plain = "provider: {default_values: [metadata.labels]}";
+    let computed = format!("{plain}\nresources: {{widget: {{attributes: {{metadata.labels: {{optional: true, computed: true}}}}}}}}");
+    for (update, mapping) in [("put", plain), ("patch", plain), ("put", computed.as_str()), ("patch", computed.as_str())] {
+        for (metadata, defaults) in [
+            (json!({"labels": {"team": "a"}, "note": "n"}), Json::Null),
+            (json!({"note": "n"}), Json::Null),
+            (Json::Null, json!({"env": "prod"})),
+        ] {
+            println!("{update} {mapping} {metadata} {defaults}");
+            let mut api = api(&document(update, properties.clone()), mapping, respond).await;
+            let block = json!({"endpoint": api.server.url, "default_labels": defaults});
+            api.core.configure(block).await.unwrap();
+            api.converges(&json!({"name": "w", "metadata": metadata})).await;
+            ignore(&mut api).await;
+            let mut stored = api.first()["metadata"].clone();
+            stored["labels"]["scan/at"] = json!("1");
+            api.set("metadata", stored);
+            for name in ["w", "x"] {
+                let config = json!({"name": name});
+                api.converges(&config).await;
+                let stored = api.first()["metadata"].clone();
+                assert_eq!(stored["labels"], json!({"scan/at": "1"}));
+                assert_eq!(stored["note"], Json::Null);
+                expect_no_drift(&mut api, &config).await;
+            }
+        }
+    }
+}
+
+#[tokio::test]
+async fn ignored_entries_survive_updates_of_computed_labels() {
+    let mapping = format!("{MAPPING}\nresources: {{widget: {{attributes: {{labels: {{optional: true, computed: true}}}}}}}}");
+    for update in ["put", "patch"] {
+        let document = document(update, json!({"labels": map().0}));
+        let mut api = api(&document, &mapping, Store::respond).await;
+        ignore(&mut api).await;
+        api.converges(&json!({"name": "w"})).await;
+        api.set("labels", json!({"owner": "ops"}));
+        for config in [json!({"name": "x"}), json!({"name": "x", "labels": {"team": "a"}}), json!({"name": "y"})] {
+            api.converges(&config).await;
+            assert_eq!(api.first()["labels"]["owner"], "ops", "{update} {config}");
+            expect_no_drift(&mut api, &config).await;
+        }
+    }
+}

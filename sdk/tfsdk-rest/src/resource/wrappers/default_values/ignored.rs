@@ -142,12 +142,28 @@ impl Split {
             let all = self.entries.merged(&ignored, &others, &current);
             self.declared_with(declared, all)
         };
+        let plan = match self.is_removed(&config, &plan, private) {
+            true => self.declared_with(plan, ignored.clone()),
+            false => with_ignored(plan),
+        };
         // The update keeps entries that are left to the server anyway, and they must not count as configured afterwards.
         if !self.is_server_chosen(&config) {
             config = with_ignored(config);
             self.mark_as_configured(private);
         }
-        Ok([config, with_ignored(plan), with_ignored(prior)])
+        Ok([config, plan, with_ignored(prior)])
+    }
+
+    /// Whether the entries are planned as unknown because they, or a computed object around them, are no longer
+    /// configured. The update would clear that value as a whole.
+    fn is_removed(&self, config: &Value, plan: &Value, private: &PrivateState) -> bool {
+        let applied = Record::load(private).configured.unwrap_or_default();
+        let was_removed = |address: &str| {
+            planned_at(config, address).is_null()
+                && applied.pointer(&outline_pointer(address)).is_some()
+        };
+        planned_at(plan, self.address).is_unknown()
+            && self.parents().chain([self.address]).any(was_removed)
     }
 
     /// The plan has saved which arguments it saw, and the update would take other entries for a work of `ignore_changes`.
@@ -156,7 +172,7 @@ impl Split {
         let mut record = saved.clone();
         if let Some(outline) = &mut record.planned {
             outline.insert(
-                &format!("/{}", self.address.replace('.', "/")),
+                &outline_pointer(self.address),
                 Json::Bool(true),
             );
         }
@@ -186,4 +202,9 @@ impl Split {
         let names = self.address.split('.');
         names.fold(AttributePath::root(), |path, name| path.attribute(name))
     }
+}
+
+/// Where the outline of a configuration has the attribute at the dotted `address`.
+fn outline_pointer(address: &str) -> String {
+    format!("/{}", address.replace('.', "/"))
 }
