@@ -169,8 +169,15 @@ async fn ignored_entries_survive_the_removal_of_a_computed_object_around_them() 
         store.editing(line, body, |widget| widget["metadata"]["uid"] = json!("u1"))
     };
     let plain = "provider: {default_values: [metadata.labels]}";
-    let computed = format!("{plain}\nresources: {{widget: {{attributes: {{metadata.labels: {{optional: true, computed: true}}}}}}}}");
-    for (update, mapping) in [("put", plain), ("patch", plain), ("put", computed.as_str()), ("patch", computed.as_str())] {
+    let computed = format!(
+        "{plain}\nresources: {{widget: {{attributes: {{metadata.labels: {{optional: true, computed: true}}}}}}}}"
+    );
+    for (update, mapping) in [
+        ("put", plain),
+        ("patch", plain),
+        ("put", computed.as_str()),
+        ("patch", computed.as_str()),
+    ] {
         for (metadata, defaults) in [
             (json!({"labels": {"team": "a"}, "note": "n"}), Json::Null),
             (json!({"note": "n"}), Json::Null),
@@ -180,7 +187,8 @@ async fn ignored_entries_survive_the_removal_of_a_computed_object_around_them() 
             let mut api = api(&document(update, properties.clone()), mapping, respond).await;
             let block = json!({"endpoint": api.server.url, "default_labels": defaults});
             api.core.configure(block).await.unwrap();
-            api.converges(&json!({"name": "w", "metadata": metadata})).await;
+            api.converges(&json!({"name": "w", "metadata": metadata}))
+                .await;
             ignore(&mut api).await;
             let mut stored = api.first()["metadata"].clone();
             stored["labels"]["scan/at"] = json!("1");
@@ -199,14 +207,20 @@ async fn ignored_entries_survive_the_removal_of_a_computed_object_around_them() 
 
 #[tokio::test]
 async fn ignored_entries_survive_updates_of_computed_labels() {
-    let mapping = format!("{MAPPING}\nresources: {{widget: {{attributes: {{labels: {{optional: true, computed: true}}}}}}}}");
+    let mapping = format!(
+        "{MAPPING}\nresources: {{widget: {{attributes: {{labels: {{optional: true, computed: true}}}}}}}}"
+    );
     for update in ["put", "patch"] {
         let document = document(update, json!({"labels": map().0}));
         let mut api = api(&document, &mapping, Store::respond).await;
         ignore(&mut api).await;
         api.converges(&json!({"name": "w"})).await;
         api.set("labels", json!({"owner": "ops"}));
-        for config in [json!({"name": "x"}), json!({"name": "x", "labels": {"team": "a"}}), json!({"name": "y"})] {
+        for config in [
+            json!({"name": "x"}),
+            json!({"name": "x", "labels": {"team": "a"}}),
+            json!({"name": "y"}),
+        ] {
             api.converges(&config).await;
             assert_eq!(api.first()["labels"]["owner"], "ops", "{update} {config}");
             expect_no_drift(&mut api, &config).await;

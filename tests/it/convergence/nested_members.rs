@@ -100,6 +100,66 @@ async fn the_only_allowed_value_is_planned_and_replaces_no_other() {
     }
 }
 
+/// The variants `ring` and `queue`. Both have an `action`, and only the queue has a `depth`.
+fn tagged_variants() -> Json {
+    let only = |value: &str| json!({"type": "string", "enum": [value]});
+    let ring = json!({"type": "object", "required": ["type", "action"], "properties": {"type": only("ring"), "action": only("discard")}});
+    let queue = json!({"type": "object", "required": ["type", "action", "depth"],
+        "properties": {"type": only("queue"), "action": only("discard"), "depth": {"type": "integer", "enum": [2]}}});
+    json!({"oneOf": [ring, queue]})
+}
+
+#[tokio::test]
+async fn the_only_allowed_value_in_a_variant_replaces_no_other() {
+    for (schema, around) in shapes(&tagged_variants()) {
+        for update in ["put", "patch"] {
+            let document = document(update, json!({"buffer": schema}));
+            let mut api = api(&document, "version: 7", Store::respond).await;
+            let config = |buffer: Json| json!({"name": "a", "buffer": around(buffer)});
+            let error = api
+                .refused_plan(&config(json!({"ring": {"action": "keep"}})))
+                .await;
+            assert!(error.contains("discard"), "{error}");
+            api.refused_plan(&config(json!({"queue": {"depth": 3}})))
+                .await;
+            for (buffer, stored) in [
+                (
+                    json!({"ring": {}}),
+                    json!({"type": "ring", "action": "discard"}),
+                ),
+                (
+                    json!({"queue": {"action": "discard"}}),
+                    json!({"type": "queue", "action": "discard", "depth": 2}),
+                ),
+            ] {
+                let config = config(buffer);
+                api.converges(&config).await;
+                assert_eq!(api.first()["buffer"], around(stored), "{update}");
+                api.import("w1").await;
+                assert_eq!(api.plan(&config).await.action, Action::NoOp, "{config}");
+            }
+        }
+    }
+}
+
+#[test]
+fn a_lock_keeps_the_constant_of_a_variant() {
+    let document = document("put", json!({"buffer": tagged_variants()}));
+    let hidden = "resources: {widget: {attributes: {buffer.ring.action: {const: discard}}}}";
+    let mut lock = regenerated(None, &document, hidden);
+    let resource = lock.resources.values_mut().next().unwrap();
+    resource
+        .attributes
+        .find_mut("buffer.ring.action")
+        .unwrap()
+        .reasons = Default::default();
+    let model = regenerated(Some(&lock), &document, "version: 7");
+    let attributes = &model.resources.values().next().unwrap().attributes;
+    let presence = |address| attributes.find(address).unwrap().presence;
+    assert_eq!(presence("buffer.ring.action"), Presence::Constant);
+    assert_eq!(presence("buffer.queue.action"), Presence::OptionalComputed);
+}
+
 #[test]
 fn a_lock_keeps_its_constant() {
     let document = document("put", json!({"when_full": one_action()}));

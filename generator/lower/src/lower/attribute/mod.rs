@@ -40,7 +40,7 @@ mod listed_secrets;
 pub mod max_depth;
 pub mod noise;
 pub mod object;
-mod only_values;
+pub mod only_values;
 mod placement;
 pub mod presence;
 pub mod relocated;

@@ -21,9 +21,7 @@ use std::collections::BTreeMap;
 /// Like [`lower`], for the value of an attribute, and not a resource or a variant.
 pub fn lower_nested(api: &Api, shapes: &Shapes, scope: &Scope) -> AttributeMap {
     let mut members = lower(api, shapes, scope);
-    if !scope.address.is_empty() && !scope.is_parameter && !extensions::has_speakeasy_shapes(api) {
-        only_values::show(api, shapes, &mut members);
-    }
+    only_values::show(api, shapes, scope, &mut members);
     members
 }
 

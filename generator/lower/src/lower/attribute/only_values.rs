@@ -6,9 +6,11 @@
 //! when_full = {}                   plans and sends `action = "discard"`
 //! ```
 //!
-//! A resource's own constants stay hidden, because Terraform rejects an unknown argument there. So do those of a
-//! variant, whose name states them.
+//! A resource's own constants stay hidden, because Terraform rejects an unknown argument there. So do those that
+//! select a variant: its discriminator, or all of them if it has none of its own.
 
+use super::extensions;
+use super::scope::Scope;
 use crate::lower::field::per_body::Shapes;
 use crate::lower::schema::description;
 use crate::model::{
@@ -16,7 +18,10 @@ use crate::model::{
 };
 use crate::openapi::{Api, Schema, Shape};
 
-pub fn show(api: &Api, shapes: &Shapes, members: &mut AttributeMap) {
+pub fn show(api: &Api, shapes: &Shapes, scope: &Scope, members: &mut AttributeMap) {
+    if scope.address.is_empty() || scope.is_parameter || extensions::has_speakeasy_shapes(api) {
+        return;
+    }
     let Some(request) = shapes.request() else {
         return;
     };
@@ -31,6 +36,11 @@ pub fn show(api: &Api, shapes: &Shapes, members: &mut AttributeMap) {
             make_argument(constant, &api.schema(&property.schema), is_read);
         }
     }
+}
+
+/// Whether `attribute` is a constant, or an argument that [`show`] has made of one.
+pub fn has_one_value(attribute: &Attribute) -> bool {
+    attribute.presence == Presence::Constant || attribute.is(Fact::OnlyValue)
 }
 
 fn make_argument(constant: &mut Attribute, schema: &Schema, is_read: bool) {

@@ -3,7 +3,7 @@
 
 use super::presence::{self, Facts};
 use super::scope::Scope;
-use super::{construct, kind, object};
+use super::{construct, kind, object, only_values};
 use crate::infer::reason;
 use crate::lower::field::per_body::Shapes;
 use crate::lower::schema::{description, validators};
@@ -49,6 +49,9 @@ pub fn add(
             false => {
                 let inside = scope.in_variant(&schema.position, &variant.schema, &name);
                 let mut members = object::lower(api, &shapes, &inside);
+                if has_own_tag(variant, first) {
+                    only_values::show(api, &shapes, &inside, &mut members);
+                }
                 if let Some(tag) = &variant.tag {
                     add_tag(tag, &mut members);
                 }
@@ -84,6 +87,11 @@ pub fn add(
         }
         attributes.insert(name, attribute);
     }
+}
+
+/// Whether its discriminator alone distinguishes `variant` from the others among `all`.
+fn has_own_tag(variant: &Variant, all: &[Variant]) -> bool {
+    variant.tag.is_some() && all.iter().filter(|one| one.tag == variant.tag).count() == 1
 }
 
 fn reasons(variant: &Variant, why_json: Option<kind::WhyJson>) -> Vec<Reason> {

@@ -171,10 +171,7 @@ impl Split {
         let saved = Record::load(private);
         let mut record = saved.clone();
         if let Some(outline) = &mut record.planned {
-            outline.insert(
-                &outline_pointer(self.address),
-                Json::Bool(true),
-            );
+            outline.insert(&outline_pointer(self.address), Json::Bool(true));
         }
         record.save(&saved, private);
     }

@@ -8,9 +8,10 @@
 //! ```
 
 use super::{inline_members, properties};
+use crate::lower::attribute::only_values::has_one_value;
 use crate::lower::locked::attribute::constants::is_added_tag;
 use crate::lower::locked::attribute::omission::leave_to_server;
-use crate::model::{Attribute, AttributeMap, Attributes, Literal, Presence, Validator};
+use crate::model::{Attribute, AttributeMap, Attributes, Literal, PlanRule, Presence, Validator};
 use std::collections::BTreeSet;
 use std::mem::discriminant;
 
@@ -57,7 +58,7 @@ fn combined(
     variant_count: usize,
     locked: Option<&Attribute>,
 ) -> Option<Attribute> {
-    let is_constant = |member: &&Attribute| member.presence == Presence::Constant;
+    let is_constant = |member: &&Attribute| has_one_value(member);
     // A discriminator is only exposed if the lock has it.
     if occurrences.iter().any(is_constant) {
         return discriminator(occurrences, locked?);
@@ -95,7 +96,7 @@ fn discriminator(constants: &[&Attribute], locked: &Attribute) -> Option<Attribu
         return None;
     };
     let tags = constants.iter().map(|member| match &member.default {
-        Some(Literal::String(tag)) if member.presence == Presence::Constant => Some(tag.clone()),
+        Some(Literal::String(tag)) if has_one_value(member) => Some(tag.clone()),
         _ => None,
     });
     let tags = tags.collect::<Option<BTreeSet<_>>>()?;
@@ -109,6 +110,7 @@ fn discriminator(constants: &[&Attribute], locked: &Attribute) -> Option<Attribu
     Some(Attribute {
         presence: Presence::Required,
         default: None,
+        plan: PlanRule::AsConfigured,
         validators: vec![Validator::OneOf(values)],
         // Nothing shows that an update can switch the variant.
         replaces: true,

@@ -10,6 +10,7 @@
 //! ```
 
 use super::{inline_members, properties};
+use crate::lower::attribute::only_values::has_one_value;
 use crate::lower::locked::attribute::kinds;
 use crate::model::{Attribute, AttributeMap, Presence};
 use std::mem::discriminant;
@@ -81,7 +82,7 @@ impl Overlap {
             equal_tags: 0,
             has_different_tag: false,
         };
-        let is_tag = |member: &&Attribute| member.presence == Presence::Constant;
+        let is_tag = |member: &&Attribute| has_one_value(member);
         for tag in locked.values().filter(is_tag) {
             let counterpart = inferred.values().find(|member| member.wire == tag.wire);
             match counterpart.filter(is_tag) {
