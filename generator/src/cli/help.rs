@@ -4,7 +4,7 @@ use clap::{Arg, Command};
 
 /// The main commands, in the order of `gen --help`: those of the manual's tour come first.
 const MAIN: [&str; 15] = [
-    "init", "review", "set", "guide", "skill", "test", "install", "mock", "provider", "package",
+    "init", "review", "set", "guide", "skill", "test", "install", "mock", "package", "provider",
     "diff", "explain", "coverage", "preview", "import",
 ];
 

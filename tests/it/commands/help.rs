@@ -58,7 +58,8 @@ fn the_manual_lists_every_command() {
     let (help, page) = (printed("-h"), tests::manual::pages("reference/commands.md"));
     let mut names = [listed(&help, "\nCommands:\n"), OTHER_COMMANDS.to_vec()].concat();
     names.retain(|name| *name != "help");
-    let rows = page.lines().filter_map(|line| {
+    let before_sections = page.lines().take_while(|line| !line.starts_with("## "));
+    let rows = before_sections.filter_map(|line| {
         let cell = line.strip_prefix("| ")?.trim_start_matches('[');
         cell.strip_prefix("`gen ")?.split('`').next()
     });
