@@ -1,4 +1,12 @@
 //! The mapping's settings for one attribute, an entry of `attributes`. The submodules parse its keys.
+//!
+//! | Question | Modules |
+//! | --- | --- |
+//! | Which type does it have? | `types`, `variants` |
+//! | Which values may it have? | `validate`, `constraint` |
+//! | Where and how do bodies have it? | `wire`, `update`, `values` |
+//! | What is a change, and which replaces the object? | `equality`, `replace` |
+//! | How are settings applied by a pattern? | `rule` |
 
 pub(super) mod constraint;
 pub(super) mod equality;

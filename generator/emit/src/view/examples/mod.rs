@@ -3,7 +3,14 @@
 //! A value is built from the validators that it must pass, and left out if none is found: an example that
 //! `terraform validate` rejects is worse than none. Test cases use these `sample`s as they are; for pages, `usage` replaces
 //! them by references, literals that suit their names, a `stand_in` where none does, and variables for secrets and ids.
-//! `constraints` adjusts both to the rules between arguments.
+//!
+//! | Question | Modules |
+//! | --- | --- |
+//! | What is the smallest valid value? | `sample` |
+//! | Which values satisfy the rules between arguments? | `constraints` |
+//! | Which arguments and resources does a page's example have? | `usage`, `choice`, `variant` |
+//! | Which values does it give them? | `literals`, `stand_in`, `variables` |
+//! | How is it printed? | `example`, `hcl` |
 
 mod choice;
 pub mod constraints;
