@@ -2,10 +2,23 @@
 //!
 //! A rule waits while a value that it reads is unknown. Terraform validates again when that is known, before the apply
 //! sends anything. An error has only the mapping's message, and no value.
+//!
+//! An omitted argument has its default, the provider's or the document's. If it has none, and a rule is undecided for
+//! that reason, the plan judges again with the value that it shows, such as one that the server has chosen earlier.
 
 use crate::declaration::{Attribute, Constraint, Kind, Resource};
 use crate::value::{configured, member, places};
 use tfsdk::{AttributePath, Diagnostics, Value};
+
+#[cfg_attr(not(feature = "jq"), allow(dead_code))]
+enum Outcome {
+    /// The rule holds, or waits for an unknown value.
+    Allowed,
+    /// The rule needs a value that is null.
+    Undecided,
+    /// With the error's detail.
+    Violated(String),
+}
 
 pub(crate) fn check_constraints(declaration: &Resource, config: &Value) -> Diagnostics {
     let mut diagnostics = Diagnostics::new();
@@ -15,14 +28,82 @@ pub(crate) fn check_constraints(declaration: &Resource, config: &Value) -> Diagn
     let arguments = with_defaults(&Kind::Object(declaration.attributes), config);
     for constraint in declaration.binding.constraints {
         for (path, input) in inputs(declaration.attributes, constraint.of, &arguments) {
-            if let Some(detail) = violation(constraint, input, &arguments) {
-                let names = constraint.at.split_terminator('.');
-                let path = names.fold(path, |path, name| path.attribute(name));
-                diagnostics.attribute_error(path, "Invalid value for an argument", detail);
+            if let Outcome::Violated(detail) = judge(constraint, input, &arguments) {
+                report(constraint, path, detail, &mut diagnostics);
             }
         }
     }
     diagnostics
+}
+
+/// Checks the rules that the configuration alone leaves undecided. The others are settled: a value that the server has
+/// chosen must not break `.file == null or .url == null`.
+pub(crate) fn check_planned_constraints(
+    declaration: &Resource,
+    [config, prior, plan]: [&Value; 3],
+    diagnostics: &mut Diagnostics,
+) {
+    if declaration.binding.constraints.is_empty() || plan.is_null() || plan == prior {
+        return;
+    }
+    let arguments = with_defaults(&Kind::Object(declaration.attributes), config);
+    let planned = with_planned(&arguments, plan);
+    for constraint in declaration.binding.constraints {
+        let violation = |object: &Value, path: &AttributePath| {
+            let all = inputs(declaration.attributes, constraint.of, object);
+            let (_, input) = all.into_iter().find(|(own, _)| own == path)?;
+            match judge(constraint, input, object) {
+                Outcome::Violated(detail) => Some(detail),
+                Outcome::Allowed | Outcome::Undecided => None,
+            }
+        };
+        // The server evidently accepts what the object has, such as a `most` of 0 for no limit.
+        let was_violated =
+            |path: &AttributePath| !prior.is_null() && violation(prior, path).is_some();
+        for (path, input) in inputs(declaration.attributes, constraint.of, &arguments) {
+            if matches!(judge(constraint, input, &arguments), Outcome::Undecided)
+                && let Some(detail) = violation(&planned, &path)
+                && !was_violated(&path)
+            {
+                let detail =
+                    format!("{detail}\n\nAn omitted argument counts with its planned value.");
+                report(constraint, path, detail, diagnostics);
+            }
+        }
+    }
+}
+
+fn report(
+    constraint: &Constraint,
+    input: AttributePath,
+    detail: String,
+    diagnostics: &mut Diagnostics,
+) {
+    let names = constraint.at.split_terminator('.');
+    let path = names.fold(input, |path, name| path.attribute(name));
+    diagnostics.attribute_error(path, "Invalid value for an argument", detail);
+}
+
+/// `value` with the planned value in place of each null. The elements of a set cannot be paired, and stay as they are.
+fn with_planned(value: &Value, plan: &Value) -> Value {
+    let inside = |name: &str, one: &Value| (name.to_owned(), with_planned(one, member(plan, name)));
+    match (value, plan) {
+        (Value::Null, _) => plan.clone(),
+        (Value::Object(all), _) => Value::object(all.iter().map(|(name, one)| inside(name, one))),
+        (Value::Map(all), _) => Value::map(all.iter().map(|(key, one)| inside(key, one))),
+        (Value::List(all), Value::List(planned)) if all.len() == planned.len() => {
+            let pairs = all.iter().zip(planned.iter());
+            Value::list(pairs.map(|(one, planned)| with_planned(one, planned)))
+        }
+        _ => value.clone(),
+    }
+}
+
+fn configured_or_default(attribute: &Attribute, object: &Value) -> Value {
+    match configured(attribute, object).into_owned() {
+        Value::Null => attribute.server_default().unwrap_or_default(),
+        value => value,
+    }
 }
 
 /// `value` with the default of each omitted argument, at any depth.
@@ -31,9 +112,10 @@ fn with_defaults(kind: &Kind, value: &Value) -> Value {
     match (kind, value) {
         (Kind::Object(members), Value::Object(_)) => {
             let shown = members.iter().filter(|one| one.is_shown());
-            Value::object(
-                shown.map(|one| (one.name, with_defaults(&one.kind, &configured(one, value)))),
-            )
+            Value::object(shown.map(|one| {
+                let own = configured_or_default(one, value);
+                (one.name, with_defaults(&one.kind, &own))
+            }))
         }
         (Kind::List(_), Value::List(all)) => Value::list(all.iter().map(inside)),
         (Kind::Set(_), Value::Set(all)) => Value::set(all.iter().map(inside)),
@@ -90,14 +172,13 @@ fn add_elements<'v>(
     }
 }
 
-/// The error's detail, if `input` breaks the rule.
 #[cfg(feature = "jq")]
-fn violation(constraint: &Constraint, input: &Value, arguments: &Value) -> Option<String> {
+fn judge(constraint: &Constraint, input: &Value, arguments: &Value) -> Outcome {
     use super::expression::json;
     use tfsdk_jq::{Program, Verdict};
 
     let failed = |why: &str| {
-        Some(format!(
+        Outcome::Violated(format!(
             "{}\n\nThe provider cannot check this rule: {why}. If the configuration is not the cause, report this to \
              the provider's maintainer.",
             constraint.message
@@ -118,21 +199,22 @@ fn violation(constraint: &Constraint, input: &Value, arguments: &Value) -> Optio
     };
     let reads = program.reads();
     if !is_known(input, &reads.input) || !is_known(arguments, &reads.plan) {
-        return None;
+        return Outcome::Allowed;
     }
     let plan = match reads.plan.is_empty() {
         true => &Value::Null,
         false => arguments,
     };
     match program.judge(json(input).to_string(), json(plan).to_string()) {
-        Verdict::Holds | Verdict::Undecided => None,
-        Verdict::Broken => Some(constraint.message.to_owned()),
+        Verdict::Holds => Outcome::Allowed,
+        Verdict::Undecided => Outcome::Undecided,
+        Verdict::Broken => Outcome::Violated(constraint.message.to_owned()),
         Verdict::NoBoolean => failed("its result is neither true nor false"),
         Verdict::Failed(why) => failed(&why),
     }
 }
 
 #[cfg(not(feature = "jq"))]
-fn violation(_: &Constraint, _: &Value, _: &Value) -> Option<String> {
-    Some("The provider was built without the feature `jq`.".to_owned())
+fn judge(_: &Constraint, _: &Value, _: &Value) -> Outcome {
+    Outcome::Violated("The provider was built without the feature `jq`.".to_owned())
 }

@@ -53,7 +53,7 @@ pub(crate) use apply::{deleted, planned};
 pub use attempt::Attempt;
 pub use attribute::AttributePlan;
 pub(crate) use attribute::{plan_attributes, validate_attributes};
-pub(crate) use constraints::check_constraints;
+pub(crate) use constraints::{check_constraints, check_planned_constraints};
 pub(crate) use error_checks::{Checked, ErrorChecks};
 pub(crate) use evidence::Evidence;
 pub use known::{Key, Known, Nested, Object, key};

@@ -10,7 +10,7 @@
 mod edits;
 
 use super::sample::{Member, Sample};
-use crate::model::{AttributeMap, Constraint, Kind, Literal, Presence, Resource};
+use crate::model::{Attribute, AttributeMap, Constraint, Kind, Literal, Presence, Reset, Resource};
 use edits::Edit;
 use serde_json::{Value as Json, json};
 use tfsdk_jq::Program;
@@ -146,7 +146,7 @@ fn with_defaults(kind: &Kind, value: &Json) -> Json {
             let shown = members
                 .iter()
                 .filter(|(_, one)| one.presence != Presence::Constant);
-            let completed = shown.map(|(name, one)| match (&value[name], &one.default) {
+            let completed = shown.map(|(name, one)| match (&value[name], default_of(one)) {
                 (Json::Null, Some(default)) => (name.clone(), literal(default)),
                 (own, _) => (name.clone(), with_defaults(&one.kind, own)),
             });
@@ -161,6 +161,15 @@ fn with_defaults(kind: &Kind, value: &Json) -> Json {
             Json::Object(entries.collect())
         }
         _ => value.clone(),
+    }
+}
+
+/// The provider's default, or else the document's.
+fn default_of(attribute: &Attribute) -> Option<&Literal> {
+    match (&attribute.default, attribute.effective_reset()) {
+        (Some(default), _) => Some(default),
+        (None, Some(Reset::To(default))) => Some(default),
+        (None, _) => None,
     }
 }
 

@@ -43,6 +43,8 @@ pub(super) async fn run(
     adjust_plan(resource, &record, request, response).await;
 
     if response.requires_replace.is_empty() {
+        let values = [request.config, request.prior, &response.plan];
+        hooks::check_planned_constraints(declaration, values, &mut response.diagnostics);
         // The check builds the apply's requests, which take the private state from `resource`.
         *resource.private.get() = Record::load(&response.private);
         let checked = write::check::check_planned_secrets(resource, request, &response.plan);
