@@ -10,6 +10,7 @@ pub const DIAGNOSTICS: &str = include_str!("../../manual/reference/diagnostics.m
 pub const DRIFT: &str = include_str!("../../manual/reference/runtime/drift.md");
 pub const FILES: &str = include_str!("../../manual/reference/files.md");
 pub const OVERRIDES: &str = include_str!("../../manual/reference/testing/overrides.md");
+pub const PROVIDER: &str = include_str!("../../manual/reference/mapping/provider.md");
 pub const QUESTIONS: &str = include_str!("../../manual/reference/findings.md");
 pub const REQUESTS: &str = include_str!("../../manual/reference/mapping/requests.md");
 pub const SEVERAL_REQUESTS: &str =

@@ -14,9 +14,14 @@ pub struct Control {
 impl Control {
     /// The environment variable of an argument of the provider block.
     pub fn environment(&self, provider: &str) -> String {
-        let name = format!("{provider}_{}", self.name);
-        name.to_ascii_uppercase().replace('-', "_")
+        variable(provider, self.name)
     }
+}
+
+/// The environment variable of the provider's built-in `argument`.
+pub(crate) fn variable(provider: &str, argument: &str) -> String {
+    let name = format!("{provider}_{argument}");
+    name.to_ascii_uppercase().replace('-', "_")
 }
 
 pub const MAX_RETRIES: Control = Control {

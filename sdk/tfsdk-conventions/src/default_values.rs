@@ -30,13 +30,21 @@ pub const IGNORED_KEYS: &str = "keys";
 /// Its member with the starts of keys.
 pub const IGNORED_PREFIXES: &str = "key_prefixes";
 
+/// The environment variable for a `member` of that argument, such as `ACME_IGNORE_LABELS_KEYS`.
+pub fn ignore_variable(provider: &str, name: &str, member: &str) -> String {
+    crate::control::variable(provider, &format!("{}_{member}", ignore_name(name)))
+}
+
 /// The description of that argument.
-pub fn ignore_description(name: &str) -> String {
+pub fn ignore_description(provider: &str, name: &str) -> String {
     format!(
         "Entries of `{}` that other systems set, by their `{IGNORED_KEYS}` or `{IGNORED_PREFIXES}`, two sets of strings. \
-         Each resource that has `{}` leaves them out of its state, and keeps them in updates.",
+         Each resource that has `{}` leaves them out of its state, and keeps them in updates. \
+         May be set by the environment variables `{}` and `{}`, each a JSON list or one string a line.",
         last(name),
-        all_name(name)
+        all_name(name),
+        ignore_variable(provider, name, IGNORED_KEYS),
+        ignore_variable(provider, name, IGNORED_PREFIXES)
     )
 }
 

@@ -57,8 +57,14 @@ impl Club {
 
     #[track_caller]
     pub fn run(&self, words: &str, code: i32) -> String {
+        self.run_with(&[], words, code)
+    }
+
+    #[track_caller]
+    pub fn run_with(&self, environment: &[(&str, &str)], words: &str, code: i32) -> String {
         let mut command = self.project.command(words);
         command
+            .envs(environment.iter().copied())
             .arg("--out")
             .arg(self.workspace.path())
             .env("CLUB_ENDPOINT", &self.api.url);

@@ -191,3 +191,24 @@ fn an_object_without_a_name_is_named_by_what_finds_it() {
     club.run("import --type team", 0);
     assert_eq!(imported(&club), "team.marta");
 }
+
+#[test]
+fn ignored_labels_are_left_out() {
+    let labels = json!({"kept": "a", "owner": "b", "scan/at": "c"});
+    let club = Club::start(json!({
+        "/teams/1": {"id": "1", "name": "otters", "labels": labels},
+        "/teams/2": {"id": "2", "name": "seals", "labels": {"scan/at": "c"}},
+    }));
+    let mapping = "version: 7\nprovider: {default_values: [labels]}\nresources: {team: /teams}\n";
+    club.project.write("mapping.yaml", mapping);
+    let environment = [
+        ("CLUB_IGNORE_LABELS_KEYS", r#"["owner", "cost"]"#),
+        ("CLUB_IGNORE_LABELS_KEY_PREFIXES", "scan/"),
+    ];
+    let report = club.run_with(&environment, "import --type team", 0);
+    assert!(!report.contains("review:"), "{report}");
+    let text = club.file("club_team.tf");
+    assert_has(&text, &["kept", "seals"]);
+    assert!(!text.contains("owner") && !text.contains("scan/"), "{text}");
+    assert_eq!(text.matches("labels").count(), 1, "{text}");
+}

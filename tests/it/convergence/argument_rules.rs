@@ -29,7 +29,10 @@ fn named(mut config: Json) -> Json {
 async fn an_omitted_argument_has_its_default_or_is_not_compared() {
     let mut api = with(&format!("{{{AT_MOST}}}")).await;
     api.converges(&named(json!({"least": 9}))).await;
-    let mut api = with(&format!("{{{AT_MOST}, attributes: {{most: {{default: 5}}}}}}")).await;
+    let mut api = with(&format!(
+        "{{{AT_MOST}, attributes: {{most: {{default: 5}}}}}}"
+    ))
+    .await;
     let error = api.refused_plan(&named(json!({"least": 9}))).await;
     assert!(
         error.contains("too many") && error.contains("least"),

@@ -7,7 +7,7 @@ use serde::Serialize;
 use std::collections::BTreeSet;
 use std::fmt;
 
-const TOPICS: [Topic; 16] = [
+const TOPICS: [Topic; 17] = [
     Topic {
         name: "cookbook",
         aliases: &["review-fixes", "troubleshooting"],
@@ -38,6 +38,19 @@ const TOPICS: [Topic; 16] = [
         summary: "Types, undocumented properties, collections, variants and rules",
         page: pages::ATTRIBUTES,
         heading: "# Attributes",
+        key: None,
+    },
+    Topic {
+        name: "default-labels",
+        aliases: &[
+            "default_labels",
+            "default_tags",
+            "ignore_labels",
+            "ignore_tags",
+        ],
+        summary: "Labels that the provider block adds to all resources, or ignores",
+        page: pages::PROVIDER,
+        heading: "## Default labels",
         key: None,
     },
     Topic {

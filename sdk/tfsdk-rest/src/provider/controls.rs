@@ -69,17 +69,21 @@ impl Controls<'_> {
             return Some((texts, format!("`{}`", control.name)));
         }
         let variable = control.environment(self.provider);
-        let text = (self.environment)(&variable)?;
-        let lines = text.lines().map(str::trim).filter(|line| !line.is_empty());
-        let list = Json::parse_bytes(text.as_bytes()).ok();
-        let texts: Vec<String> = match list.as_ref().and_then(Json::as_array) {
-            Some(list) => (list
-                .iter()
-                .map(|one| one.as_str().unwrap_or_default().to_owned()))
-            .collect(),
-            None => lines.map(str::to_owned).collect(),
-        };
+        let texts = strings_in(&(self.environment)(&variable)?);
         (!texts.is_empty()).then(|| (texts, format!("The environment variable {variable}")))
+    }
+}
+
+/// The strings in an environment variable: a JSON list, or else one a line. An element of another type is empty.
+pub(super) fn strings_in(text: &str) -> Vec<String> {
+    let lines = text.lines().map(str::trim).filter(|line| !line.is_empty());
+    let list = Json::parse_bytes(text.as_bytes()).ok();
+    match list.as_ref().and_then(Json::as_array) {
+        Some(list) => (list
+            .iter()
+            .map(|one| one.as_str().unwrap_or_default().to_owned()))
+        .collect(),
+        None => lines.map(str::to_owned).collect(),
     }
 }
 

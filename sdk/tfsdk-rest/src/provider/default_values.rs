@@ -1,6 +1,8 @@
 //! The arguments that add entries to the collections of all resources or ignore some, such as `default_labels` and
 //! `ignore_labels`.
 
+use super::controls::strings_in;
+use crate::client::authentication::Environment;
 use crate::declaration::{Kind, Provider};
 use crate::resource::wrappers::default_values::Entries;
 use crate::value::declared;
@@ -10,7 +12,7 @@ use tfsdk::schema::{Attribute, AttributeKind, NestingMode, Presence};
 use tfsdk::{Type, Value};
 use tfsdk_conventions::default_values::{
     IGNORED_KEYS, IGNORED_PREFIXES, default_description, default_name, ignore_description,
-    ignore_name,
+    ignore_name, ignore_variable,
 };
 
 /// The type of each attribute that takes default entries, by its address.
@@ -42,13 +44,13 @@ pub(super) fn attributes(provider: &Provider) -> Vec<(Cow<'static, str>, Attribu
     all.flat_map(|(name, kind)| {
         [
             attribute(name, kind),
-            (ignore_name(name).into(), ignoring(name)),
+            (ignore_name(name).into(), ignoring(provider, name)),
         ]
     })
     .collect()
 }
 
-fn ignoring(name: &str) -> Attribute {
+fn ignoring(provider: &Provider, name: &str) -> Attribute {
     let strings = |text: &'static str| {
         let kind = AttributeKind::Type(Type::set(Type::String));
         Attribute::new(kind, Presence::Optional).description(text)
@@ -61,14 +63,30 @@ fn ignoring(name: &str) -> Attribute {
         ),
     ];
     let kind = AttributeKind::Nested(NestingMode::Single, members.into_iter().collect());
-    Attribute::new(kind, Presence::Optional).description(ignore_description(name))
+    Attribute::new(kind, Presence::Optional).description(ignore_description(provider.name, name))
 }
 
-/// The configured `ignore_labels`, by the address of the resources' attribute.
-pub(super) fn ignored(provider: &Provider, config: &Value) -> BTreeMap<&'static str, Value> {
-    let all = defaulted(provider).into_keys();
-    all.filter_map(|name| Some((name, config.attribute(&ignore_name(name))?.clone())))
-        .collect()
+/// `ignore_labels` from the provider block or else the environment, by the address of the resources' attribute.
+pub(super) fn ignored(
+    provider: &Provider,
+    config: &Value,
+    environment: Environment<'_>,
+) -> BTreeMap<&'static str, Value> {
+    let from_environment = |name: &str, member: &str| {
+        let text = environment(&ignore_variable(provider.name, name, member));
+        let mut strings = strings_in(&text.unwrap_or_default());
+        // An empty prefix would hide every entry.
+        strings.retain(|one| !one.is_empty());
+        Value::set(strings.into_iter().map(Value::string))
+    };
+    let value = |name: &str| match config.attribute(&ignore_name(name)) {
+        Some(configured) if !configured.is_null() => configured.clone(),
+        _ => Value::object(
+            [IGNORED_KEYS, IGNORED_PREFIXES].map(|member| (member, from_environment(name, member))),
+        ),
+    };
+    let addresses = defaulted(provider).into_keys();
+    addresses.map(|name| (name, value(name))).collect()
 }
 
 /// The configured defaults, by the address of the resources' attribute. Null entries are dropped.

@@ -322,7 +322,8 @@ impl Provider for RestProvider {
         let mut client = Client::new(settings);
         client.provider = Some(self.declaration);
         client.default_values = default_values::configured(self.declaration, request.config);
-        client.ignored_entries = default_values::ignored(self.declaration, request.config);
+        client.ignored_entries =
+            default_values::ignored(self.declaration, request.config, &environment);
         let client = client.observed_by(self.observer.clone());
         if let Ok(mut configured) = self.configured.lock() {
             *configured = Arc::downgrade(&client);

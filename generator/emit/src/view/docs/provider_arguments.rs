@@ -47,7 +47,7 @@ pub fn items(provider: &Provider) -> Vec<String> {
         ));
         let (argument, text) = (
             default_values::ignore_name(name),
-            default_values::ignore_description(name),
+            default_values::ignore_description(&provider.name, name),
         );
         arguments.push(item(&argument, "Attributes", &text, ""));
     }
