@@ -145,14 +145,11 @@ async fn the_only_allowed_value_in_a_variant_replaces_no_other() {
 #[test]
 fn a_lock_keeps_the_constant_of_a_variant() {
     let document = document("put", json!({"buffer": tagged_variants()}));
-    let hidden = "resources: {widget: {attributes: {buffer.ring.action: {const: discard}}}}";
-    let mut lock = regenerated(None, &document, hidden);
+    let mut lock = regenerated(None, &document, "version: 7");
     let resource = lock.resources.values_mut().next().unwrap();
-    resource
-        .attributes
-        .find_mut("buffer.ring.action")
-        .unwrap()
-        .reasons = Default::default();
+    let action = resource.attributes.find_mut("buffer.ring.action").unwrap();
+    (action.presence, action.plan) = (Presence::Constant, PlanRule::AsConfigured);
+    (action.validators, action.reasons) = Default::default();
     let model = regenerated(Some(&lock), &document, "version: 7");
     let attributes = &model.resources.values().next().unwrap().attributes;
     let presence = |address| attributes.find(address).unwrap().presence;
