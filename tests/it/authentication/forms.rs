@@ -72,3 +72,23 @@ fn a_lock_keeps_the_argument_or_the_credential() {
         );
     }
 }
+
+#[test]
+fn the_mock_knows_the_form_as_the_document_has_it() {
+    let mut document = forms(FORM, true);
+    let section = json!({"type": "object", "properties": {"size": {"type": "string"}}});
+    for (path, method) in [("/widgets", "post"), ("/widgets/{id}", "put"), ("/widgets/{id}", "get")] {
+        let operation = &mut document["paths"][path][method];
+        for at in [
+            "/requestBody/content/application~1x-www-form-urlencoded/schema/properties",
+            "/responses/200/content/application~1json/schema/properties",
+        ] {
+            if let Some(properties) = operation.pointer_mut(at) {
+                properties["limits"] = section.clone();
+            }
+        }
+    }
+    // A mock without the form's schema takes `limits` for the server's, and fills it in.
+    let text = crate::commands::Project::new(&document.to_string()).text("test");
+    assert!(text.contains("1 passed"), "{text}");
+}

@@ -179,7 +179,11 @@ impl Bundler<'_> {
     fn content(&mut self, content: &[MediaType]) -> Value {
         let entries = content.iter().map(|media| {
             let entry = match (&media.schema, media.whole) {
-                (Some(schema), None) => object([("schema", self.schema_at(schema))]),
+                // A form whose credential has moved to the provider block is still sent as the document has it.
+                (Some(schema), None) => {
+                    let documented = self.api.origin(schema);
+                    object([("schema", self.schema_at(&documented))])
+                }
                 _ => json!({}),
             };
             (media.name.clone(), entry)

@@ -3,15 +3,33 @@
 
 use super::cache::Keep;
 use crate::openapi::{Api, Object, Property, Schema, Shape};
-use crate::source::Position;
+use crate::source::{Pointer, Position};
+
+/// How the last segment of a synthetic position begins.
+const DERIVED: &str = "as ";
 
 impl Api {
     /// Stores `schema`, a changed copy of the one at `origin`, and returns its synthetic position. `label` names the
     /// change.
     pub fn derive(&self, origin: &Position, label: &str, schema: Schema) -> Position {
-        let position = origin.child(&format!("as {label}"));
+        let position = origin.child(&format!("{DERIVED}{label}"));
         self.remember(&position, schema, Keep::Always);
         position
+    }
+
+    /// The document's position from which `position` is derived, or else `position` itself.
+    pub(crate) fn origin(&self, position: &Position) -> Position {
+        let file = self.sources.file(position.file);
+        let mut segments = Vec::from_iter(position.pointer.segments());
+        while file.at(&Pointer::of(&segments)).is_none()
+            && segments.last().is_some_and(|last| last.starts_with(DERIVED))
+        {
+            segments.pop();
+        }
+        Position {
+            file: position.file,
+            pointer: Pointer::of(&segments),
+        }
     }
 
     /// Records or clears the response schema, without its envelope, to assume for the operation that the mapping names
