@@ -77,7 +77,11 @@ fn a_lock_keeps_the_argument_or_the_credential() {
 fn the_mock_knows_the_form_as_the_document_has_it() {
     let mut document = forms(FORM, true);
     let section = json!({"type": "object", "properties": {"size": {"type": "string"}}});
-    for (path, method) in [("/widgets", "post"), ("/widgets/{id}", "put"), ("/widgets/{id}", "get")] {
+    for (path, method) in [
+        ("/widgets", "post"),
+        ("/widgets/{id}", "put"),
+        ("/widgets/{id}", "get"),
+    ] {
         let operation = &mut document["paths"][path][method];
         for at in [
             "/requestBody/content/application~1x-www-form-urlencoded/schema/properties",

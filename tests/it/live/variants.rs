@@ -141,3 +141,26 @@ fn a_missing_delete_is_open_until_the_printed_line_confirms_it() {
         assert!(is_open || !printed.contains("warning"), "{printed}");
     }
 }
+
+#[test]
+fn an_argument_with_one_value_and_an_ignored_label_leave_nothing_open() {
+    let properties = "labels: {type: object, additionalProperties: {type: string}}, \
+        load: {type: object, required: [action, note], properties: {action: {type: string, enum: [discard]}, note: {type: string}}}";
+    let shop = super::updates::vans(properties, &[], |call| {
+        if call.method == "POST" {
+            call.body["labels"]["scan/at"] = json!("noon");
+        }
+        call.usual()
+    });
+    shop.project
+        .write("mapping.yaml", "provider: {default_values: [labels]}\n");
+    shop.project.write(
+        "overrides.yaml",
+        "provider: {ignore_labels: {key_prefixes: [scan/]}}\n",
+    );
+    let report = shop.project.json(OVERRIDDEN, 0);
+    assert_eq!(
+        report["resources"]["shop_van"]["verdict"], "passed",
+        "{report}"
+    );
+}

@@ -25,6 +25,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 use std::sync::Arc;
 use std::time::Duration;
+use tfsdk_conventions::default_values::ignore_name;
 use tfsdk_rest::RestProvider;
 
 use tokio::io::AsyncWriteExt;
@@ -427,6 +428,13 @@ impl<'a> Context<'a> {
             {
                 let path = rest.find('/').map_or("", |start| &rest[start..]);
                 block[name] = format!("{}{path}", self.url.origin().ascii_serialization()).into();
+            }
+        }
+        // The other arguments in the overrides are for the mock, such as its credentials.
+        for address in model.extensions.default_values.keys() {
+            let name = ignore_name(address);
+            if let Some(ignored) = self.options.overrides["provider"].get(&name) {
+                block[name] = ignored.clone();
             }
         }
         block

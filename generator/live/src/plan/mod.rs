@@ -57,7 +57,7 @@ pub use values::{
 
 use crate::body::{self, as_pointer, is_opaque};
 use gen_model::model::{
-    Argument, Attribute, AttributeMap, Kind, OnDestroy, Presence, Provider, Resource, Sent,
+    Argument, Attribute, AttributeMap, Fact, Kind, OnDestroy, Presence, Provider, Resource, Sent,
 };
 use gen_search::tree::Steps;
 use references::referring;
@@ -453,10 +453,11 @@ pub fn is_argument(attribute: &Attribute) -> bool {
     attribute.presence.is_argument()
 }
 
-/// The arguments by path, also those inside single objects.
+/// The arguments by path, also those inside single objects. One that allows a single value leaves nothing to test.
 pub fn arguments(attributes: &AttributeMap, depth: usize) -> Vec<(String, &Attribute)> {
     let mut all = Vec::new();
-    for (name, attribute) in attributes.iter().filter(|(_, one)| is_argument(one)) {
+    let can_vary = |one: &Attribute| is_argument(one) && !one.is(Fact::OnlyValue);
+    for (name, attribute) in attributes.iter().filter(|(_, one)| can_vary(one)) {
         all.push((name.clone(), attribute));
         if let (Kind::Object(members), Some(depth)) = (&attribute.kind, depth.checked_sub(1)) {
             let inner = arguments(members, depth).into_iter();

@@ -22,7 +22,9 @@ impl Api {
         let file = self.sources.file(position.file);
         let mut segments = Vec::from_iter(position.pointer.segments());
         while file.at(&Pointer::of(&segments)).is_none()
-            && segments.last().is_some_and(|last| last.starts_with(DERIVED))
+            && segments
+                .last()
+                .is_some_and(|last| last.starts_with(DERIVED))
         {
             segments.pop();
         }
