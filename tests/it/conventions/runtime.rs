@@ -30,9 +30,9 @@ const PURE: [&str; 6] = [
 /// Released declarations hold function pointers, whose signatures name public types of higher layers.
 const SIGNATURES: [(&str, &str); 4] = [
     ("declaration/custom.rs", "client"),
-    ("declaration/extensions.rs", "hooks"),
     ("declaration/hooks.rs", "hooks"),
     ("declaration/layout.rs", "hooks"),
+    ("declaration/provider.rs", "hooks"),
 ];
 
 /// The path below `src` and the code of each file, without comments and tests.

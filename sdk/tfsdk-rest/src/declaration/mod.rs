@@ -20,7 +20,7 @@
 //! | What does an update send? | `update` for removed values and masks; `precondition` for optimistic locking |
 //! | How is an object found? | `identity` after a create; `search` by another argument than its ID; `paging` in a list |
 //! | When is an object ready, or gone? | `wait`, `gone` |
-//! | Where can hand-written functions run? | `hooks` |
+//! | Where can hand-written functions run? | `hooks`; `hook_argument` for their provider arguments |
 
 // The modules are private, so their map is not part of the documentation.
 //
