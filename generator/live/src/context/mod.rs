@@ -431,7 +431,8 @@ impl<'a> Context<'a> {
             }
         }
         // The other arguments in the overrides are for the mock, such as its credentials.
-        for address in model.extensions.default_values.keys() {
+        let types = model.resources.keys();
+        for address in types.flat_map(|name| model.extensions.defaulted(name)) {
             let name = ignore_name(address);
             if let Some(ignored) = self.options.overrides["provider"].get(&name) {
                 block[name] = ignored.clone();
