@@ -227,3 +227,38 @@ async fn ignored_entries_survive_updates_of_computed_labels() {
         }
     }
 }
+
+#[tokio::test]
+async fn entries_that_the_server_fills_in_stop_no_update() {
+    for (schema, labels) in shapes() {
+        for (update, stored) in [
+            ("put", &["scan/at=1"][..]),
+            ("patch", &["scan/at=1"]),
+            ("put", &["scan/at=1", "team=a"]),
+        ] {
+            let respond =
+                move |store: &mut Store, line: &str, body: &Json| match line.starts_with("POST") {
+                    true => store.editing(line, body, |widget| {
+                        widget["labels"] = labels(&["scan/at=1"])
+                    }),
+                    false => store.respond(line, body),
+                };
+            let mut api = api(
+                &document(update, json!({"labels": schema})),
+                MAPPING,
+                respond,
+            )
+            .await;
+            println!("{update} {schema} {stored:?}");
+            ignore(&mut api).await;
+            api.converges(&json!({"name": "w"})).await;
+            for name in ["x", "y"] {
+                let own = (stored.len() > 1).then(|| labels(&stored[1..]));
+                let config = json!({"name": name, "labels": own});
+                api.converges(&config).await;
+                assert_eq!(sorted(api.first()["labels"].clone()), labels(stored));
+                expect_no_drift(&mut api, &config).await;
+            }
+        }
+    }
+}

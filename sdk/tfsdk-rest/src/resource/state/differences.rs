@@ -35,9 +35,6 @@ pub(super) fn severity(
     stored: &Value,
     misfits: &[Misfit],
 ) -> Option<Severity> {
-    if written.exchange.client.is_inspected() || misfit_at(difference, misfits).is_some() {
-        return Some(Severity::Warning);
-    }
     let (attributes, objects) = (
         written.resource.declaration.attributes,
         [written.content.plan, stored],
@@ -49,6 +46,9 @@ pub(super) fn severity(
         objects,
     ) {
         return None;
+    }
+    if written.exchange.client.is_inspected() || misfit_at(difference, misfits).is_some() {
+        return Some(Severity::Warning);
     }
     match difference.significance {
         Significance::Normalisation => None,

@@ -116,22 +116,28 @@ impl Split {
         if self.ignored.is_empty() {
             return Ok([config, plan, prior]);
         }
-        let (context, identity) = (request.context, request.identity);
+        let read = || ReadRequest {
+            context: request.context,
+            prior: &prior,
+            identity: request.identity,
+        };
+        // Without the memory, which hides entries that the server has added to an earlier write.
         let current = self
-            .read_entries(
-                inner,
-                ReadRequest {
-                    context,
-                    prior: &prior,
-                    identity,
-                },
-            )
+            .read_entries(inner, read(), PrivateState::default())
             .await?;
-        let (ignored, _) = self
+        let (ignored, others) = self
             .entries
             .partition(&current, |key| self.ignored.contains(key));
         if ignored.is_null() {
             return Ok([config, plan, prior]);
+        }
+        // If the server has filled in all entries, the update's own read shows none, and the prior state must agree.
+        let mut is_hidden = false;
+        if others.is_null() && self.entries.is_empty(planned_at(&prior, self.address)) {
+            let shown = self
+                .read_entries(inner, read(), only_memory(private))
+                .await?;
+            is_hidden = self.entries.is_empty(&shown);
         }
         let with_ignored = |declared: Value| {
             let all = planned_at(&declared, self.address);
@@ -151,7 +157,12 @@ impl Split {
             config = with_ignored(config);
             self.mark_as_configured(private);
         }
-        Ok([config, plan, with_ignored(prior)])
+        let prior = if is_hidden {
+            prior
+        } else {
+            with_ignored(prior)
+        };
+        Ok([config, plan, prior])
     }
 
     /// Whether the entries are planned as unknown because they, or a computed object around them, are no longer
@@ -176,16 +187,17 @@ impl Split {
         record.save(&saved, private);
     }
 
-    /// All entries that the object has now; null if it is gone.
+    /// The entries that a read with the `private` state shows now; null if it is gone.
     async fn read_entries(
         &self,
         inner: &dyn Resource,
         request: ReadRequest<'_>,
+        private: PrivateState,
     ) -> Result<Value, Diagnostics> {
-        // Without the private state, which hides entries that the server has added to an earlier write.
         let mut read = ReadResponse {
             state: Some(request.prior.clone()),
             identity: request.identity.clone(),
+            private,
             ..ReadResponse::default()
         };
         inner.read(request, &mut read).await;
@@ -204,4 +216,15 @@ impl Split {
 /// Where the outline of a configuration has the attribute at the dotted `address`.
 fn outline_pointer(address: &str) -> String {
     format!("/{}", address.replace('.', "/"))
+}
+
+/// The memory of `private` alone, so that a read resumes no task.
+fn only_memory(private: &PrivateState) -> PrivateState {
+    let record = Record {
+        memory: Record::load(private).memory,
+        ..Record::default()
+    };
+    let mut reduced = PrivateState::default();
+    record.save(&Record::default(), &mut reduced);
+    reduced
 }
