@@ -186,7 +186,14 @@ impl Lifecycle<'_> {
             true => (probe.with_server_elements(one, shown), sample.source),
             false => (one.clone(), Source::Guess),
         });
-        let initial = self.constant_value(path).filter(|one| !body::is_empty(one));
+        // The labels that a server adds may be ignored ones, which no configuration can have.
+        let extensions = &self.fixture.model.extensions;
+        let is_labels = extensions
+            .defaulted(&self.test_plan.type_name)
+            .any(|one| one == path);
+        let initial = self
+            .constant_value(path)
+            .filter(|one| !is_labels && !body::is_empty(one));
         let takes_unsorted = match measured {
             Some(argument) => argument.unsorted.is_some(),
             None => self.is_screening && may_be_sorted(self.test_plan, path, &sample.value),
