@@ -65,7 +65,7 @@ fn collect<'a>(
 /// Checks that the attribute's type and settings allow a block with this nesting.
 fn check_nesting(attribute: &Attribute, nesting: Nesting) -> Result<(), Fault> {
     let (why, fix) = match (&attribute.kind, nesting) {
-        _ if attribute.as_map => ("it is a map", "remove `block`, or `type: map`"),
+        _ if attribute.as_map => ("it is a map", "remove its `block` or its `type`"),
         _ if attribute.write_only => ("it is write-only", "make its attributes write-only instead"),
         _ if !attribute.replaces_when.is_empty() => {
             ("its `replace` has `when`", "use a `plan` hook instead")

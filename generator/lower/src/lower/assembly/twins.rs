@@ -20,7 +20,7 @@ use tfsdk_conventions::twin;
 /// Why an argument cannot have a twin, and what would help.
 struct Obstacle {
     why: String,
-    help: &'static str,
+    help: String,
 }
 
 /// The line that asks for a twin.
@@ -54,7 +54,7 @@ pub fn add(
         if matches!(request, Request::Matched(_)) && !is_stored_secret(&chain) {
             continue;
         }
-        let Some(Obstacle { why, help }) = obstacle(resource, &address, &chain) else {
+        let Some(Obstacle { why, help }) = obstacle(name, resource, &address, &chain) else {
             resource.twins.push(address);
             continue;
         };
@@ -127,10 +127,10 @@ fn is_stored_secret(chain: &[&Attribute]) -> bool {
     chain.iter().all(is_stored_argument) && chain.last().is_some_and(|last| last.sensitive)
 }
 
-fn obstacle(resource: &Resource, address: &str, chain: &[&Attribute]) -> Option<Obstacle> {
+fn obstacle(entry: &str, resource: &Resource, address: &str, chain: &[&Attribute]) -> Option<Obstacle> {
     let (secret, outer) = chain.split_last()?;
-    let found = |why: &str, help| {
-        let why = why.to_owned();
+    let found = |why: &str, help: &str| {
+        let (why, help) = (why.to_owned(), help.to_owned());
         Some(Obstacle { why, help })
     };
     if !chain.iter().all(|one| one.presence.is_argument()) {
@@ -143,9 +143,9 @@ fn obstacle(resource: &Resource, address: &str, chain: &[&Attribute]) -> Option<
         let help = "request twins for the secrets inside it";
         return found("it is an object or a variant", help);
     }
-    if is_in_set(resource, address, chain) {
-        let help = "give the set `type: list` and `order: ignore`";
-        return found("Terraform allows no write-only value in a set", help);
+    if let Some(line) = set_as_list(entry, resource, address, chain) {
+        let help = format!("make the set a list with {line}");
+        return found("Terraform allows no write-only value in a set", &help);
     }
     if outer.iter().any(|one| is_nested_collection(&one.kind)) {
         let why = "Terraform allows no write-only value in a collection of collections";
@@ -170,11 +170,22 @@ fn obstacle(resource: &Resource, address: &str, chain: &[&Attribute]) -> Option<
     )
 }
 
-fn is_in_set(resource: &Resource, address: &str, chain: &[&Attribute]) -> bool {
-    let mut blocks = resource.state.blocks.iter();
-    chain.iter().any(|one| matches!(one.kind, Kind::Set(_)))
-        || blocks
-            .any(|(block, nesting)| *nesting == Nesting::Set && address::is_within(address, block))
+/// The line that makes a list of the outermost set on the way to `address`, if there is one.
+fn set_as_list(entry: &str, resource: &Resource, address: &str, chain: &[&Attribute]) -> Option<Suggestion> {
+    let steps = Vec::from_iter(address.split('.'));
+    chain.iter().enumerate().find_map(|(depth, attribute)| {
+        let outer = steps[..=depth].join(".");
+        let is_set = matches!(attribute.kind, Kind::Set(_));
+        let is_set_block = resource.state.blocks.get(&outer) == Some(&Nesting::Set);
+        let mut line = Suggestion::attribute(entry, &outer);
+        if is_set {
+            line = line.set("type", "list").set("order", "ignore");
+        }
+        if is_set_block {
+            line = line.set("block", "list");
+        }
+        (is_set || is_set_block).then_some(line)
+    })
 }
 
 fn is_nested_collection(kind: &Kind) -> bool {

@@ -5,6 +5,7 @@ use super::{Owner, Rules, Settings, Tracked};
 use crate::diagnostic::{Code, Diagnostic, Sink};
 use crate::mapping::Rule;
 use crate::model::Provider;
+use tfsdk_conventions::suggestion::Suggestion;
 
 impl Settings<'_> {
     pub(super) fn record_write_only(&self, matching: &[&&Tracked<'_>], address: &str) {
@@ -39,7 +40,8 @@ pub(super) fn report_unused(rule: &Rule, provider: &Provider, sink: &mut Sink) {
     });
     if !has_twins && !sink.has_errors() {
         let message = format!("the rule `{}` gives no argument a twin", rule.selector);
-        let help = "mark the secrets with `sensitive: true`, or remove the rule";
+        let line = Suggestion::attribute("RESOURCE", "ATTRIBUTE").set("sensitive", true);
+        let help = format!("mark each secret with {line}, or remove the rule");
         let warning = Diagnostic::warning(Code::RuleUnmatched, message);
         sink.push(
             warning

@@ -194,7 +194,7 @@ impl Node {
 fn no_map(path: &AttributePath, found: &str, advice: &str) -> Failure {
     Failure::new(format!(
         "The API has returned {found} in `{path}`, and a map needs a key of its own for each. {advice}\n\n\
-         {FOR_MAINTAINER} if the API allows this, the attribute must stay a list. Remove its `type: map` from the mapping."
+         {FOR_MAINTAINER} if the API allows this, the attribute must stay a list. Remove its `type` from the mapping."
     ))
     .at(path.clone())
 }
