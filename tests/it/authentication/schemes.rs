@@ -4,6 +4,7 @@ use super::*;
 use generator::view::Sdk;
 
 const HOOK: &str = "provider: {hooks: [before_request]}";
+const OF_EVERY_PROVIDER: [&str; 2] = ["endpoint", "ca_certificate"];
 
 #[test]
 fn each_scheme_has_attributes_or_a_warning_that_names_the_fix() {
@@ -54,8 +55,8 @@ fn each_scheme_has_attributes_or_a_warning_that_names_the_fix() {
         let sorted = |names: Vec<&str>| {
             std::collections::BTreeSet::from_iter(names.into_iter().map(str::to_owned))
         };
-        let found = model.settings().into_iter().skip(1).map(|one| one.name);
-        let expected = attributes.split_whitespace();
+        let found = model.settings().into_iter().map(|one| one.name);
+        let expected = attributes.split_whitespace().chain(OF_EVERY_PROVIDER);
         assert_eq!(
             sorted(found.collect()),
             sorted(expected.collect()),

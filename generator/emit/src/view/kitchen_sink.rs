@@ -5,6 +5,7 @@ mod alone;
 mod paging;
 mod plain;
 mod signing;
+mod then;
 mod waiting;
 
 pub use plain::{attribute, operation};
@@ -133,6 +134,7 @@ pub fn attributes(text: &str) -> Attributes {
             "list",
             Attribute {
                 equality: Equality::KeyedBy("email".to_owned()),
+                as_map: true,
                 validators: vec![
                     Validator::SizeAtLeast(1),
                     Validator::SizeAtMost(9),
@@ -293,18 +295,7 @@ pub fn provider(text: &str) -> Provider {
                 ..call(Method::Delete)
             }),
             list: Some(call(Method::Get)),
-            then: [
-                When::Create,
-                When::Update,
-                When::Either,
-                When::BeforeDelete,
-                When::Delete,
-            ]
-            .map(|when| Then {
-                when,
-                call: call(Method::Post),
-            })
-            .into(),
+            then: then::requests(&call(Method::Post)),
         },
         from_provider: addresses::from_provider("string"),
         import: vec!["string".to_owned(), "integer".to_owned()],

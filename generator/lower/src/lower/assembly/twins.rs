@@ -127,7 +127,12 @@ fn is_stored_secret(chain: &[&Attribute]) -> bool {
     chain.iter().all(is_stored_argument) && chain.last().is_some_and(|last| last.sensitive)
 }
 
-fn obstacle(entry: &str, resource: &Resource, address: &str, chain: &[&Attribute]) -> Option<Obstacle> {
+fn obstacle(
+    entry: &str,
+    resource: &Resource,
+    address: &str,
+    chain: &[&Attribute],
+) -> Option<Obstacle> {
     let (secret, outer) = chain.split_last()?;
     let found = |why: &str, help: &str| {
         let (why, help) = (why.to_owned(), help.to_owned());
@@ -171,7 +176,12 @@ fn obstacle(entry: &str, resource: &Resource, address: &str, chain: &[&Attribute
 }
 
 /// The line that makes a list of the outermost set on the way to `address`, if there is one.
-fn set_as_list(entry: &str, resource: &Resource, address: &str, chain: &[&Attribute]) -> Option<Suggestion> {
+fn set_as_list(
+    entry: &str,
+    resource: &Resource,
+    address: &str,
+    chain: &[&Attribute],
+) -> Option<Suggestion> {
     let steps = Vec::from_iter(address.split('.'));
     chain.iter().enumerate().find_map(|(depth, attribute)| {
         let outer = steps[..=depth].join(".");

@@ -190,8 +190,8 @@ impl List {
 mod tests {
     use super::*;
     use crate::declaration::{
-        Attribute, Binding, Body, Equality, Kind, Resource, after_either, delete, list, patch,
-        post, string,
+        Attribute, Binding, Body, Equality, Kind, Resource, delete, list, member_edit, patch, post,
+        string,
     };
     use crate::resource::members::list::object_lists;
     use crate::resource::members::schedule::Schedule;
@@ -209,9 +209,9 @@ mod tests {
         .required()
         .equality(Equality::KeyedBy("name"))];
     static BINDING: Binding = Binding::new().then(&[
-        after_either(post("/add").body(Body::Fixed(r#""{pools.to-add}""#))),
-        after_either(patch("/update").body(Body::Fixed(r#""{pools.to-patch}""#))),
-        after_either(delete("/remove").body(Body::Fixed(r#""{pools.to-remove}""#))),
+        member_edit(post("/add").body(Body::Fixed(r#""{pools.to-add}""#))),
+        member_edit(patch("/update").body(Body::Fixed(r#""{pools.to-patch}""#))),
+        member_edit(delete("/remove").body(Body::Fixed(r#""{pools.to-remove}""#))),
     ]);
     static RESOURCE: Resource = Resource::new("acme_cluster", ATTRIBUTES, &BINDING);
 
