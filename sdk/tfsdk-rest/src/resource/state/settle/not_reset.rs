@@ -5,13 +5,14 @@
 //! | --- | --- | --- |
 //! | `ttl = 60` | 60 | yes |
 //! | `ttl = 60` | 300, 0 or none | no: that is the server's default |
+//! | `rules = "{}"`, a JSON document | `{}` | no: a removal sends that |
 //! | `retry = {count = 3, mode = "fast"}` | `{"count": 3, "mode": ""}` | yes: the number has stayed |
 
 use super::refresh::{next_refresh, refreshed};
 use super::{Observed, Written};
 use crate::convergence::findings::Significance;
 use crate::convergence::{Against, Difference, compare, observations};
-use crate::declaration::{Attribute, Clear, Resource};
+use crate::declaration::{Attribute, Clear, Kind, Resource};
 use crate::value::{is_zero, member};
 use crate::wire::request::View;
 use tfsdk::{AttributePath, Value};
@@ -80,7 +81,13 @@ fn has_sure_removal(declaration: &'static Resource, path: &AttributePath) -> boo
 fn is_at_default(declaration: &'static Resource, path: &AttributePath, stored: &Value) -> bool {
     let attribute = observations::chain(declaration, path).pop();
     is_zero(stored)
-        || attribute.is_some_and(|attribute| has_defaults(attribute.kind.members(), stored))
+        || attribute.is_some_and(|attribute| {
+            is_empty_document(attribute, stored) || has_defaults(attribute.kind.members(), stored)
+        })
+}
+
+fn is_empty_document(attribute: &Attribute, value: &Value) -> bool {
+    matches!(attribute.kind, Kind::Json) && value.as_str() == Some("{}")
 }
 
 /// Whether the server has not reset an object, even if it does not equal the old one.
@@ -95,7 +102,7 @@ fn is_mostly_kept(stored: Option<&Value>, before: Option<&Value>) -> bool {
 fn has_defaults(members: &[Attribute], object: &Value) -> bool {
     let is_default = |attribute: &Attribute| {
         let value = member(object, attribute.name);
-        is_zero(value) || attribute.server_default().as_ref() == Some(value)
+        is_zero(value) || is_empty_document(attribute, value) || attribute.server_default().as_ref() == Some(value)
     };
     !members.is_empty() && object.as_object().is_some() && members.iter().all(is_default)
 }
