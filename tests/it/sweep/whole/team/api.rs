@@ -149,6 +149,12 @@ impl TeamApi {
         })
     }
 
+    /// From now on, reads show the latest team.
+    pub fn catch_up(&mut self) {
+        self.lags = false;
+        self.stale.clear();
+    }
+
     fn respond(&mut self, request: &Request) -> Response {
         let path = Vec::from_iter(request.path().split('/').skip(1));
         let mut team = self.team.clone();

@@ -3,7 +3,7 @@
 mod api;
 
 use super::Episode;
-use super::terraform::{Configuration, Setup, Signals, Terraform};
+use super::terraform::{Configuration, Outcome, Setup, Signals, Terraform};
 use crate::sweep::draw::Dice;
 use crate::sweep::generated::Generated;
 use crate::sweep::judge::{Fault, Kind, require};
@@ -93,6 +93,16 @@ impl Wanted {
         all
     }
 
+    /// The same, with the admins of `earlier` too.
+    fn with_admins_of(&self, earlier: &Self) -> Self {
+        let mut admins = NAMES.to_vec();
+        admins.retain(|name| earlier.admins.contains(name) || self.admins.contains(name));
+        Self {
+            admins,
+            ..self.clone()
+        }
+    }
+
     fn require_team(&self, team: &Json) -> Result<(), Fault> {
         require_equal("note", &team["note"], &json!(word(self.note)))?;
         require_equal("labels", &team["labels"]["tier"], &json!(word(self.note)))?;
@@ -144,8 +154,7 @@ pub async fn play(
         let outcome = terraform.apply(planned).await?.succeeded()?;
         if creates_first && outcome.names("admins") {
             // An adoption removes no member, so that takes the next plan.
-            let mut both = NAMES.to_vec();
-            both.retain(|name| first.admins.contains(name) || second.admins.contains(name));
+            let both = second.with_admins_of(first).admins;
             let admins = api.state().team["admins"].clone();
             require_equal("admins", sorted(&admins), both)?;
             terraform.run(&configuration).await?.succeeded()?;
@@ -173,9 +182,27 @@ pub async fn play(
     // Only reads that lag for longer than the provider waits may fail the apply. Then no write may be lost either.
     if shape.lag <= 3 {
         outcome.succeeded()?;
+    } else if has_withheld_removals(&outcome) {
+        // No admin is removed before a read shows the new ones. Once reads have caught up, the next apply does that.
+        let both = second.with_admins_of(first);
+        both.require_team(&api.state().team)?;
+        both.require_elements(&api.state().team)?;
+        api.state().catch_up();
+        terraform
+            .run(&second.with_elements(shape))
+            .await?
+            .succeeded()?;
+        require_passwords(shape, &api.state().team)?;
     }
     second.require_team(&api.state().team)?;
     second.require_elements(&api.state().team)
+}
+
+fn has_withheld_removals(outcome: &Outcome) -> bool {
+    !outcome.is_success()
+        && outcome
+            .text()
+            .contains("has not sent the remaining removals")
 }
 
 fn judge_replaced(wanted: &Wanted, shape: Shape, api: &TeamApi) -> Result<(), Fault> {

@@ -102,7 +102,9 @@ fn is_mostly_kept(stored: Option<&Value>, before: Option<&Value>) -> bool {
 fn has_defaults(members: &[Attribute], object: &Value) -> bool {
     let is_default = |attribute: &Attribute| {
         let value = member(object, attribute.name);
-        is_zero(value) || is_empty_document(attribute, value) || attribute.server_default().as_ref() == Some(value)
+        is_zero(value)
+            || is_empty_document(attribute, value)
+            || attribute.server_default().as_ref() == Some(value)
     };
     !members.is_empty() && object.as_object().is_some() && members.iter().all(is_default)
 }
