@@ -236,12 +236,14 @@ fn a_list_below_its_own_collection_gets_the_parent() {
 }
 
 #[test]
-fn a_list_takes_a_written_placeholder_or_a_namesake_before_the_parent() {
-    let namesake = Request::new("list", "GET /boats/{serial}");
-    assert_eq!(namesake.attribute(None, None).as_deref(), Ok("serial"));
-    let of_maker = Request::new("list", "GET /makers/{makerId}/boats");
-    assert_eq!(
-        of_maker.attribute(Some("name"), None).as_deref(),
-        Ok("name")
-    );
+fn a_written_placeholder_or_a_namesake_in_a_list_is_not_the_parent() {
+    for (call, placeholder) in [
+        ("GET /boats/{serial}", None),
+        ("GET /makers/{makerId}/boats", Some("name")),
+    ] {
+        let provider = Request::new("list", call).lowered(placeholder, None);
+        let boat = &provider.expect(call).resources["acme_boat"];
+        // The elements lack the pier too, so nothing completes their keys.
+        assert_eq!(boat.operations.list, None, "{call}");
+    }
 }
