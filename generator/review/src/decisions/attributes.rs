@@ -67,13 +67,16 @@ fn decision(attribute: &Attribute, object: &mut dyn FnMut(&AttributeMap) -> Stri
 fn settings(managed: Managed<'_>, address: &str) -> Json {
     let resource = managed.resource;
     let mut defaulted = managed.model.extensions.defaulted(managed.type_name);
-    json!([
-        resource.from_provider.get(address),
-        resource.versions.get(address),
-        attribute_text::additions(managed, address),
-        resource.owns_listed.iter().any(|name| name == address),
-        defaulted.any(|name| name == address),
-    ])
+    let mut settings = vec![
+        json!(resource.from_provider.get(address)),
+        json!(resource.versions.get(address)),
+        json!(resource.owns_listed.iter().any(|name| name == address)),
+        json!(defaulted.any(|name| name == address)),
+    ];
+    // Stored records have a digest of this list, so it stays the same without additions.
+    let additions = attribute_text::additions(managed, address);
+    settings.extend(additions.into_iter().map(Json::String));
+    Json::Array(settings)
 }
 
 /// Sorted by address. A brief sheet has no rows for the members of computed objects.

@@ -197,16 +197,17 @@ fn a_stored_record_with_the_model_stays_fresh() {
     );
     let project = yard();
     project.write(RECORD, &std::fs::read_to_string(path).expect(path));
-    // Its mapping version lacked most safeguards.
+    // Its mapping version lacked most safeguards, and a provider without a lock gains `ca_certificate`.
     let changes = check(&project, 1);
     assert_has(
         &changes,
         &[
             "changed since the review: provider\n",
-            "\n    safeguards: (default) -> [",
+            "\n    connection.authority.attribute: (default) -> ca_certificate; connection.authority.environment: ",
+            "; safeguards: (default) -> [",
         ],
     );
-    assert!(!changes.contains(';'), "{changes}");
+    assert_eq!(changes.matches(';').count(), 2, "{changes}");
     project.text("review --accept provider");
     assert_eq!(project.text("review --check"), "6 sheets reviewed\n");
 }
