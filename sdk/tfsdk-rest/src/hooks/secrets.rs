@@ -5,7 +5,7 @@ use super::{Json, Known};
 use crate::declaration::{Attribute, Operation};
 use crate::failure::Failure;
 use crate::value::secrets::may_be_secret;
-use crate::value::{embedded, places};
+use crate::value::{embedded, places, pointer};
 use crate::wire::request::{
     Decision, Effect, Payload, RewrittenSecrets, SecretValues, address, carries_nested, encoded,
 };
@@ -57,7 +57,9 @@ impl Probe<'_> {
             let is_decided = !without.is_ok_and(|without| without == plain);
             match (is_decided, probe.has(&payload, &secret)) {
                 (false, true) => found.added.insert(secret),
-                (true, false) => found.omitted.insert(secret),
+                (true, false) if !probe.is_in_place(operation, [&plain, &payload], &secret) => {
+                    found.omitted.insert(secret)
+                }
                 _ => continue,
             };
         }
@@ -98,6 +100,30 @@ impl Probe<'_> {
 
     fn has(self, payload: &Payload, address: &str) -> bool {
         !self.without(address).is_ok_and(|other| other == *payload)
+    }
+
+    /// Whether `payload` has the secret wherever `plain`, the request without transforms, has it. [`Self::has`] misses
+    /// that if an expression has a second source for the same value, as `$current + .` does.
+    fn is_in_place(self, operation: &Operation, payloads: [&Payload; 2], address: &str) -> bool {
+        let [plain, sent] = payloads.map(|payload| {
+            let body = payload.json();
+            let object = body.pointer(&pointer::of(operation.wraps));
+            object.cloned().unwrap_or_default()
+        });
+        let transforms = self.transforms;
+        let mut converted = transforms.addresses(Direction::To).into_iter();
+        let converted = converted.find(|other| *other == address);
+        let is_sent = |place: &String| {
+            let value = plain.pointer(place).cloned();
+            let expected = match converted {
+                Some(address) => transforms.encoded(address, value, transforms.variables()),
+                None => Ok(value),
+            };
+            expected.is_ok_and(|value| value.is_some() && value.as_ref() == sent.pointer(place))
+        };
+        let mut all = places::of(transforms.attributes(), address, &plain, pointer::in_request);
+        all.retain(|place| plain.pointer(place).is_some());
+        !all.is_empty() && all.iter().all(is_sent)
     }
 
     fn without(self, address: &str) -> Result<Payload, Failure> {

@@ -51,6 +51,21 @@ async fn require_right(shape: Shape, relay: Json, updates: &[Step]) {
 }
 
 #[tokio::test]
+async fn a_secret_that_current_has_too_is_not_taken_for_omitted() {
+    for features in [vec![], vec![Feature::EncodedSecrets]] {
+        let shape = Shape {
+            update: Update::Put,
+            rewrite: Rewrite::OntoCurrent,
+            secrets: Secrets::Returned,
+            features,
+            ..Shape::default()
+        };
+        let relay = json!({"password": "hush-first"});
+        require_right(shape, relay, &[change(json!({"note": "amber"}))]).await;
+    }
+}
+
+#[tokio::test]
 async fn one_race_does_not_make_later_updates_overwrite() {
     let shape = Shape {
         update: Update::Patch,
