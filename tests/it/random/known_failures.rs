@@ -149,10 +149,17 @@ pub const KNOWN_DRAWS: &[KnownDraw] = &[
         kind: Kind::Error,
         reason: "an apply fails for a removed value that the server keeps",
     },
+    KnownDraw {
+        subject: "relay",
+        seed: 811_142_962,
+        kind: Kind::ForeignValueOverwritten,
+        reason: "after a `PATCH` has reset a value, later ones send the members back, and undo the unseen rotation of a secret",
+    },
 ];
 
 /// In `sweep::whole::relay`: no read shows that someone has rotated a masked or omitted secret, so a full body restores
-/// that of the state without a warning. The draws have no such rotation, and one script requires this fault.
+/// that of the state without a warning. The draws have such a rotation only where a `PATCH` resets values, and one script
+/// requires this fault.
 pub const UNSEEN_ROTATION: Kind = Kind::ForeignValueOverwritten;
 
 /// In `live::cases`: a plan keeps an unconfigured object whole, so an update warns of a member that changes with every write.

@@ -121,7 +121,12 @@ impl Probe<'_> {
             };
             expected.is_ok_and(|value| value.is_some() && value.as_ref() == sent.pointer(place))
         };
-        let mut all = places::of(transforms.attributes(), address, &plain, pointer::in_request);
+        let mut all = places::of(
+            transforms.attributes(),
+            address,
+            &plain,
+            pointer::in_request,
+        );
         all.retain(|place| plain.pointer(place).is_some());
         !all.is_empty() && all.iter().all(is_sent)
     }

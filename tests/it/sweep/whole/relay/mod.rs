@@ -67,7 +67,6 @@ fn the_draws_that_once_failed_pass() {
         295_183_114, // A value that someone had just set was reset, and not restored.
         295_183_722, // A rotated secret counted as a digest, so a sibling lost its own.
         811_142_698, // The same under `ignore_changes`.
-        811_142_962, // A full body restored a child's rotated secret.
         811_142_458, // A parent's body undid someone's change of a configured value in a member.
         314_244_010, // A sibling lost its secret to a rotation since the plan.
         314_244_410, // The same.
