@@ -254,6 +254,7 @@ fn every_word_of_the_vocabulary_is_used() {
         .map(|(_, text)| text)
         .collect();
     let vocabulary = texts_below(&project().join("sdk/tfsdk-rest/src/declaration"));
+    let mut unused = Vec::new();
     // What asks an attribute for something is no word of a declaration.
     for line in vocabulary.lines().filter(|line| !line.contains("(&self")) {
         let word = line.trim_start().strip_prefix("pub const ");
@@ -263,12 +264,11 @@ fn every_word_of_the_vocabulary_is_used() {
         let end = word
             .find(|letter: char| !letter.is_alphanumeric() && letter != '_')
             .unwrap_or(word.len());
-        assert!(
-            rust.contains(&word[..end]),
-            "the kitchen sink never says `{}`",
-            &word[..end]
-        );
+        if !rust.contains(&word[..end]) {
+            unused.push(&word[..end]);
+        }
     }
+    assert_eq!(unused, [""; 0], "the kitchen sink never says these");
 }
 
 #[test]
