@@ -152,6 +152,25 @@ async fn an_imported_object_takes_the_twin_without_a_replacement() {
 }
 
 #[tokio::test]
+async fn only_another_value_replaces_an_object_whose_create_only_secret_leaves_the_twin() {
+    let password = json!({"type": "string", "writeOnly": true});
+    let document = document("put", json!({"password": password}));
+    let entry = mapping("{attributes: {password: {replace: true, write_only: twin}}}");
+    for is_imported in [false, true] {
+        let mut api = api(&document, &entry, hiding).await;
+        api.converges(&twin("a", "open sesame", 1)).await;
+        if is_imported {
+            api.import("w1").await;
+            api.converges(&twin("a", "open sesame", 1)).await;
+        }
+        for (value, action) in [("open sesame", Action::Update), ("open barley", Action::Replace)] {
+            let plan = api.plan(&json!({"name": "a", "password": value})).await;
+            assert_eq!(plan.action, action, "{value}, imported: {is_imported}");
+        }
+    }
+}
+
+#[tokio::test]
 async fn a_state_from_before_the_twins_plans_no_change() {
     let document = document("put", json!({"password": secret()}));
     let mut api = api(&document, "", Store::respond).await;

@@ -7,6 +7,7 @@
 //! | Version 1 | Version 1, with the value that was sent | That value, which a request may repeat |
 //! | Version 1 | Version 1, with another value | No value, so a request that would erase the secret is stopped |
 //! | Version 1 | `password` with the value that was sent | That value on both sides, and so no change |
+//! | Version 1 | A create-only `password` with another value | A new version, which replaces the object |
 //!
 //! A withheld secret is write-only in all elements of a list. One that still uses `password` gets a made-up version that
 //! stands for its value, a *token*, so the wrapped resource notices its changes and carries it into the new state.
@@ -285,10 +286,20 @@ impl Secret {
         if planned.any(|one| one.stored.uses_twin() || stays_withheld(one)) {
             return true;
         }
+        if self.planned.iter().any(|one| self.replaces_twin(one)) {
+            return true;
+        }
         let is_stored_again = self.planned.iter().any(|one| !one.value.is_null());
         let was_withheld =
             digests.has_any(self.address) || self.held.values().any(Held::is_withheld);
         was_withheld && !is_stored_again
+    }
+
+    /// Whether a create-only `password` follows the twin with another value. Only the version can show that change: the
+    /// wrapped resource would take the null `password` of the prior state for a gap, and neither replace nor send it.
+    fn replaces_twin(&self, planned: &Planned) -> bool {
+        let had_twin = self.held_by(planned).is_some_and(|held| held.stored.uses_twin());
+        self.replaces && had_twin && !planned.is_held
     }
 
     fn held_by(&self, planned: &Planned) -> Option<&Held> {
