@@ -163,7 +163,10 @@ async fn only_another_value_replaces_an_object_whose_create_only_secret_leaves_t
             api.import("w1").await;
             api.converges(&twin("a", "open sesame", 1)).await;
         }
-        for (value, action) in [("open sesame", Action::Update), ("open barley", Action::Replace)] {
+        for (value, action) in [
+            ("open sesame", Action::Update),
+            ("open barley", Action::Replace),
+        ] {
             let plan = api.plan(&json!({"name": "a", "password": value})).await;
             assert_eq!(plan.action, action, "{value}, imported: {is_imported}");
         }

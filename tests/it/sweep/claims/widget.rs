@@ -70,17 +70,21 @@ pub fn subject(dice: &mut Dice) -> Subject {
     }
     let server = Server::new(&draw);
     let mapping = mapping(&draw);
+    let configs = configs(dice, &draw);
+    // This breaks the rule between arguments that comes with the twins.
+    let has_twins = mapping.get("rules").is_some();
+    let trials = Vec::from_iter(has_twins.then(|| json!({"note": configs[0]["name"]})));
     Subject {
         name: "widget",
         document: document(&draw),
         locked_document: None,
         mapping,
         provider,
-        configs: configs(dice, &draw),
+        configs,
         probes,
         is_named: false,
         inputs: Vec::new(),
-        trials: Vec::new(),
+        trials,
         has_data_source: false,
         api: Box::new(WidgetApi { draw, server }),
     }

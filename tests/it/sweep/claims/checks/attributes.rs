@@ -15,6 +15,7 @@ pub(super) const ATTRIBUTE: &[Meaning] = &[
     ("%, constant", |claim| {
         is_in_state(claim).map(|is_there| !is_there)
     }),
+    ("or the write-only % in its place", has_twin),
     ("always %", |claim| {
         is_sent_while_unset(claim, &stated_value(claim))
     }),
@@ -203,6 +204,14 @@ fn assignments<'a>(claim: &Claim<'a>) -> Vec<&'a Step> {
 fn is_in_state(claim: &Claim<'_>) -> Verdict {
     each(steps(claim), |step| {
         !at(&step.states[1], &claim.row.subject).is_empty()
+    })
+}
+
+/// Whether each object with the secret also has the twin, without a value. `sweep::twins` configures twins.
+fn has_twin(claim: &Claim<'_>) -> Verdict {
+    each(steps(claim), |step| {
+        let secrets = at(&step.states[1], &claim.row.subject);
+        at(&step.states[1], claim.parts[0]) == vec![&Json::Null; secrets.len()]
     })
 }
 

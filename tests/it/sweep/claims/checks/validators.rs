@@ -15,6 +15,7 @@ pub(super) const VALIDATOR: &[Meaning] = &[
     ("if it is set, % must be set too", refuses),
     ("conflicts with %", refuses),
     ("% one of it and % must be set", refuses),
+    ("the plan fails unless .% != .%", refuses),
 ];
 
 /// Whether a value passes, given what each `%` of the pattern stands for.
@@ -129,6 +130,8 @@ fn breaks(row: &Row, statement: &str, config: &Json) -> bool {
         !object.is_null() && count(parts[0]) == 0
     } else if let Some(parts) = parts("exactly one of it and % must be set") {
         !object.is_null() && count(parts[0]) != 1
+    } else if let Some(parts) = parts("the plan fails unless .% != .%") {
+        config[parts[0]] == config[parts[1]]
     } else {
         let is_of_value = statement.starts_with("must ") || statement.starts_with("each ");
         is_of_value && !value.is_null() && !passes(statement, value)

@@ -298,7 +298,9 @@ impl Secret {
     /// Whether a create-only `password` follows the twin with another value. Only the version can show that change: the
     /// wrapped resource would take the null `password` of the prior state for a gap, and neither replace nor send it.
     fn replaces_twin(&self, planned: &Planned) -> bool {
-        let had_twin = self.held_by(planned).is_some_and(|held| held.stored.uses_twin());
+        let had_twin = self
+            .held_by(planned)
+            .is_some_and(|held| held.stored.uses_twin());
         self.replaces && had_twin && !planned.is_held
     }
 
