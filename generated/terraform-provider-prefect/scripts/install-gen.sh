@@ -21,7 +21,7 @@ sdk() {
 workflow_source() {
   local workflow
   workflow=$(dirname "$0")/../.github/workflows/regeneration.yml
-  [[ ! -f $workflow ]] || tr -d "\"'\r" <"$workflow" | awk '$1 == "GEN_SOURCE:" && $2 !~ /^#/ { print $2; exit }'
+  [[ ! -f $workflow ]] || tr -d "\"'\r" <"$workflow" | awk '$1 == "GEN_SOURCE:" && $2 !~ /^#/ && !seen++ { print $2 }'
 }
 
 # prebuilt FILE HEX [--root FOLDER]
