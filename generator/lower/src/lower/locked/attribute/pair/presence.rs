@@ -16,6 +16,7 @@
 //! the argument is removed from the configuration, and `clear` how a request expresses that.
 
 use super::Pair;
+use crate::lower::attribute::only_values::has_one_value;
 use crate::lower::locked::attribute::constants::{accepts_constant, passes_validators};
 use crate::lower::locked::attribute::omission::leave_to_server;
 use crate::lower::locked::body::is_sent;
@@ -65,7 +66,9 @@ fn outcome(pair: Pair<'_>, place: &Place<'_>) -> Outcome {
         (Computed, Computed) if pair.merge.had_update => Outcome::LockedPlanRule,
         // No configuration omits it, or none can set it.
         (Required, _) | (_, Constant | Computed) => Outcome::AsInferred,
-        (Constant, _) if accepts_constant(inferred, locked) => Outcome::ConstantAsDefault,
+        _ if has_one_value(locked) && accepts_constant(inferred, locked) => {
+            Outcome::ConstantAsDefault
+        }
         // The API no longer accepts the constant's value.
         (Constant, _) => Outcome::AsInferred,
         // From here on, existing configurations may omit the attribute, and inference makes it an argument.
