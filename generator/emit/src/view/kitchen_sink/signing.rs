@@ -89,8 +89,8 @@ pub fn extensions(text: &str) -> Extensions {
     extensions.before_request = true;
     extensions.arguments = [("region".to_owned(), argument)].into();
     extensions.default_values = [(
-        "labels".to_owned(),
-        vec!["sink_a".to_owned(), "sink_b".to_owned()],
+        "map".to_owned(),
+        vec!["sink_pet".to_owned(), "sink_b".to_owned()],
     )]
     .into();
     extensions
