@@ -160,7 +160,7 @@ fn to_map(value: &mut Json, key: &str) -> Outcome {
         return Ok(());
     };
     let mut seen = BTreeSet::new();
-    let entries = std::mem::take(elements).into_iter().map(|mut element| {
+    let entries = elements.iter().cloned().map(|mut element| {
         let member = element
             .as_object_mut()
             .and_then(|all| all.shift_remove(key));
