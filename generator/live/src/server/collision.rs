@@ -272,10 +272,10 @@ impl<'a> Create<'a> {
             let is_taken = |choice: &String| self.is_taken(&(key, &choice.as_str().into()));
             key.choices.iter().any(is_taken) && !key.choices.iter().all(is_taken)
         };
-        let keys = self
-            .keys
-            .iter()
-            .filter(|_| self.may_upsert && self.has_assigned_id);
+        if !self.may_upsert || !self.has_assigned_id {
+            return None;
+        }
+        let keys = self.keys.iter();
         let mut omitted = keys.filter(|key| key.is_variable && key.value(self.sent).is_none());
         let key = omitted.find(|key| has_free_choice(key) && self.may_be_key(&[*key]))?;
         Some((key, &Json::Null))

@@ -23,9 +23,10 @@ pub fn satisfy(resource: &Resource, case: &mut Case) {
     };
     let can_update = keeps_arguments(&values.clone().into());
     case.create = values;
-    case.update = update(resource, case)
-        .filter(|_| can_update)
-        .unwrap_or_default();
+    case.update = match can_update {
+        true => update(resource, case).unwrap_or_default(),
+        false => Values::default(),
+    };
 }
 
 fn update(resource: &Resource, case: &Case) -> Option<Values> {

@@ -180,10 +180,10 @@ impl Site<'_> {
                     _ => serde_json::from_str(text).unwrap_or_default(),
                 });
                 all.extend(allowed);
-                let base = samples
-                    .first()
-                    .filter(|_| current.is_null())
-                    .unwrap_or(current);
+                let base = match samples.first() {
+                    Some(sample) if current.is_null() => sample,
+                    _ => current,
+                };
                 all.extend(hints.iter().flat_map(|hint| near(kind, base, hint)));
             }
         }
