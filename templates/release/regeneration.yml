@@ -44,7 +44,7 @@ jobs:
       - name: Install gen
         if: steps.cache.outputs.cache-hit != 'true'
         run: |
-          [[ $GEN_SOURCE == *#sha256=* ]] || rustup default 1.95.0
+          [[ $GEN_SOURCE == *#sha256=* ]] || rustup default 1.100.1
           bash scripts/install-gen.sh --root ~/.cargo
       # A runner without Rust does not have this folder on its PATH.
       - run: echo ~/.cargo/bin >>"$GITHUB_PATH"
@@ -103,7 +103,7 @@ jobs:
         uses: opentofu/setup-opentofu@v2
         with:
           tofu_wrapper: false
-      - run: rustup default 1.95.0
+      - run: rustup default 1.100.1
       - id: cache
         uses: actions/cache/restore@v5
         with:
@@ -111,8 +111,8 @@ jobs:
             ~/.cargo/registry
             ~/.cargo/git
             target
-          key: cargo-1.95.0-${{ hashFiles('Cargo.toml', 'Cargo.lock') }}
-          restore-keys: cargo-1.95.0-
+          key: cargo-1.100.1-${{ hashFiles('Cargo.toml', 'Cargo.lock') }}
+          restore-keys: cargo-1.100.1-
       - env:
           CARGO_INCREMENTAL: 0
           CLI: ${{ matrix.cli }}

@@ -5,7 +5,7 @@ mod linked;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
-pub use linked::{libraries, linked, linked_tests, released_gen, runtime_library};
+pub use linked::{link_arguments, linked, linked_tests, released_gen};
 
 /// The path of a program of the workspace, built once per process. `gen` gets its runtime, as in a release.
 pub fn program(name: &str) -> PathBuf {
@@ -39,11 +39,10 @@ pub fn corpus(path: &str) -> PathBuf {
         .unwrap_or_else(|| panic!("this test needs $CORPUS/{path}; see tests/corpus/README.md"))
 }
 
-/// Where this run of the tests puts its programs: two folders above the test's own.
+/// Where Cargo puts the programs of the `dev` profile.
 pub fn target() -> PathBuf {
-    let own = std::env::current_exe().expect("the path of the test");
-    let deps = own.parent().expect("a folder");
-    deps.parent().expect("the profile's folder").to_owned()
+    let program = tfsdk_testing::cargo::binary("gen-runtime");
+    program.parent().expect("a folder").to_owned()
 }
 
 /// The target folder of all crates outside the workspace, so that their dependencies compile once.

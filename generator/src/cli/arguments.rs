@@ -135,7 +135,7 @@ fn lock_path(text: &str) -> Result<PathBuf, String> {
     }
     if path.ends_with("model.yaml") {
         return Ok(match path.parent() {
-            Some(folder) if folder != "" => folder.to_owned(),
+            Some(folder) if !folder.is_empty() => folder.to_owned(),
             _ => ".".into(),
         });
     }

@@ -1,6 +1,7 @@
 //! Builds the programs that tests start. A run of one test binary alone does not build them.
 
-use std::collections::BTreeSet;
+use serde_json::Value as Json;
+use std::collections::BTreeMap;
 use std::path::PathBuf;
 use std::process::Command;
 use std::sync::{Mutex, PoisonError};
@@ -26,7 +27,7 @@ pub fn command() -> Command {
 /// # Panics
 /// When it does not build, with the compiler's output.
 pub fn example(name: &str) -> PathBuf {
-    build_once(&["--example", name], &format!("examples/{name}"))
+    build_once("example", name, &["--example", name])
 }
 
 /// The same for the binary `name`.
@@ -34,30 +35,42 @@ pub fn example(name: &str) -> PathBuf {
 /// # Panics
 /// When it does not build, with the compiler's output.
 pub fn binary(name: &str) -> PathBuf {
-    build_once(&["--bin", name, "--examples"], name)
+    build_once("bin", name, &["--bin", name, "--examples"])
 }
 
+/// Builds `targets`, and returns Cargo's message about each artifact. Only those say where the files are.
+///
 /// With `--workspace` and an example, Cargo resolves features as for `cargo test --workspace`, whose
 /// libraries are then used as they are.
-fn build_once(targets: &[&str], file: &str) -> PathBuf {
-    static BUILT: Mutex<BTreeSet<String>> = Mutex::new(BTreeSet::new());
-    let mut build_once = BUILT.lock().unwrap_or_else(PoisonError::into_inner);
-    if !build_once.contains(file) {
-        let output = command()
-            .args(["build", "--quiet", "--workspace"])
-            .args(targets)
-            .output()
-            .expect("cargo runs");
-        let stderr = String::from_utf8_lossy(&output.stderr);
-        assert!(
-            output.status.success(),
-            "`{file}` does not build:\n{stderr}"
-        );
-        build_once.insert(file.to_owned());
-    }
-    let test = std::env::current_exe().expect("this program has a path");
-    let profile = test.ancestors().nth(2).expect("a target folder");
-    // The test itself may have another profile than `dev`.
-    let built = profile.with_file_name("debug");
-    built.join(format!("{file}{}", std::env::consts::EXE_SUFFIX))
+#[doc(hidden)]
+pub fn artifacts(targets: &[&str]) -> Vec<Json> {
+    let output = command()
+        .args(["build", "--quiet", "--workspace"])
+        .arg("--message-format=json-render-diagnostics")
+        .args(targets)
+        .output()
+        .expect("cargo runs");
+    let stderr = String::from_utf8_lossy(&output.stderr);
+    assert!(
+        output.status.success(),
+        "{targets:?} does not build:\n{stderr}"
+    );
+    String::from_utf8_lossy(&output.stdout)
+        .lines()
+        .filter_map(|line| serde_json::from_str::<Json>(line).ok())
+        .filter(|message| message["reason"] == "compiler-artifact")
+        .collect()
+}
+
+fn build_once(kind: &'static str, name: &str, targets: &[&str]) -> PathBuf {
+    static BUILT: Mutex<BTreeMap<(&str, String), PathBuf>> = Mutex::new(BTreeMap::new());
+    let mut built = BUILT.lock().unwrap_or_else(PoisonError::into_inner);
+    let program = built.entry((kind, name.to_owned())).or_insert_with(|| {
+        let artifact = artifacts(targets)
+            .into_iter()
+            .find(|one| one["target"]["name"] == name && one["target"]["kind"][0] == kind);
+        let artifact = artifact.expect("the program is built");
+        artifact["executable"].as_str().expect("a path").into()
+    });
+    program.clone()
 }

@@ -49,7 +49,8 @@ fn a_skip_is_ignored_without_regenerating() {
     ];
     let names = "--exact powerdns_tsigkey powerdns_zone powerdns_zone::terraform";
     assert_eq!(run(&[skip], names, &parts), ExitCode::SUCCESS);
-    run(&[skip], "--list --ignored", &["powerdns_zone: test"]);
+    let listed = run(&[skip], "--list --ignored", &["powerdns_zone: test"]);
+    assert_eq!(listed, ExitCode::SUCCESS);
 }
 
 #[test]
@@ -77,6 +78,6 @@ fn the_sweeper_runs_only_when_it_is_named_and_ignored_tests_are_requested() {
             "ignored (uses a real account",
             "0 passed; 0 failed; 1 ignored",
         ];
-        run(&[(CASES, "{}")], arguments, &parts);
+        assert_eq!(run(&[(CASES, "{}")], arguments, &parts), ExitCode::SUCCESS);
     }
 }

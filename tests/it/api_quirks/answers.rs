@@ -101,7 +101,7 @@ async fn errors_of_any_shape_are_shown() -> Result<(), Failure> {
 #[tokio::test]
 async fn an_empty_envelope_is_an_error_and_no_panic() -> Result<(), Failure> {
     let nothing = FakeApi::editing(Store::default(), |request, response| {
-        let data = Some(&response.body).filter(|_| request.method() != "GET");
+        let data = (request.method() != "GET").then_some(&response.body);
         response.body = json!({"data": data});
     });
     let mut bench = bench("opaque-attributes", nothing).await?;

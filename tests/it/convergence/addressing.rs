@@ -85,7 +85,7 @@ async fn an_update_may_take_a_list_of_objects() {
 #[tokio::test]
 async fn an_update_may_take_the_id_beside_an_envelope() {
     updates("put /widgets widgetId!,change@New -", |_, body| {
-        Some(body["change"].clone()).filter(|_| body["widgetId"] == "w1")
+        (body["widgetId"] == "w1").then(|| body["change"].clone())
     })
     .await;
 }

@@ -39,12 +39,11 @@ fn regeneration_neither_overwrites_nor_removes_them() {
 /// Checks types against the SDK that is built already, without generating code.
 #[track_caller]
 fn type_check(repository: &Repository, code: i32) -> String {
-    let libraries = build::libraries();
-    let sdk = build::runtime_library();
+    let arguments = build::link_arguments(&["tfsdk_rest"]);
+    let quoted = String::from_iter(arguments.iter().map(|one| format!(" {one:?}")));
     repository.shell(
         &format!(
-            "CARGO_PKG_VERSION=0.1.0 rustc src/main.rs --edition 2024 --emit metadata \
-        -L dependency={libraries:?} --extern tfsdk_rest={sdk:?}"
+            "CARGO_PKG_VERSION=0.1.0 rustc src/main.rs --edition 2024 --emit metadata{quoted}"
         ),
         code,
     )

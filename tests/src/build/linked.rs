@@ -1,6 +1,7 @@
 //! Compiles a generated crate against the SDK that the tests were built with. That takes seconds, and no lock of Cargo.
 
 use serde_json::Value as Json;
+use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 use std::sync::LazyLock;
@@ -22,14 +23,13 @@ pub fn linked(folder: &Path) -> PathBuf {
 /// # Panics
 /// As for [`linked`].
 pub fn linked_tests(folder: &Path, file: &str) -> PathBuf {
-    static LIBRARY: LazyLock<PathBuf> = LazyLock::new(|| library("tfsdk_acceptance"));
     let package = package(folder);
     let name = package["name"].as_str().expect("a name");
     let program = folder.join(file.replace(['/', '.'], "_"));
     stdout(
         rustc(folder, &package, file, &program)
             .arg("--test")
-            .arg(format!("--extern=tfsdk_acceptance={}", LIBRARY.display()))
+            .args(link_arguments(&["tfsdk_acceptance"]))
             .env("CARGO_MANIFEST_DIR", folder)
             .env("CARGO_PKG_NAME", name)
             .env(format!("CARGO_BIN_EXE_{name}"), folder.join(name)),
@@ -45,11 +45,7 @@ fn rustc(folder: &Path, package: &Json, file: &str, output: &Path) -> Command {
         .current_dir(super::root())
         .arg(folder.join(file))
         .args(["--edition", field("edition"), "-Cembed-bitcode=no"])
-        .arg(format!("-Ldependency={}", libraries().display()))
-        .arg(format!(
-            "--extern=tfsdk_rest={}",
-            runtime_library().display()
-        ))
+        .args(link_arguments(&["tfsdk_rest"]))
         .arg("-o")
         .arg(output)
         .env("CARGO_PKG_VERSION", field("version"));
@@ -69,15 +65,23 @@ fn package(folder: &Path) -> Json {
     package
 }
 
-/// The compiled `tfsdk-rest` of `cargo test --workspace`.
-pub fn runtime_library() -> &'static Path {
-    static LIBRARY: LazyLock<PathBuf> = LazyLock::new(|| library("tfsdk_rest"));
-    &LIBRARY
-}
-
-/// The folder of that library and its dependencies. They have the profile `dev`, whichever the test has.
-pub fn libraries() -> PathBuf {
-    super::target().with_file_name("debug").join("deps")
+/// The arguments by which rustc finds the libraries `names` of `cargo test --workspace`, and their dependencies.
+pub fn link_arguments(names: &[&str]) -> BTreeSet<String> {
+    static ARTIFACTS: LazyLock<Vec<Json>> =
+        LazyLock::new(|| cargo::artifacts(&["--bin=gen", "--examples"]));
+    let mut arguments = BTreeSet::new();
+    for library in ARTIFACTS.iter().filter(|one| one["executable"].is_null()) {
+        let name = library["target"]["name"].as_str().expect("a name");
+        for file in library["filenames"].as_array().expect("files") {
+            let file = Path::new(file.as_str().expect("a path"));
+            let folder = file.parent().expect("a folder");
+            arguments.insert(format!("-Ldependency={}", folder.display()));
+            if names.contains(&name) {
+                arguments.insert(format!("--extern={name}={}", file.display()));
+            }
+        }
+    }
+    arguments
 }
 
 /// Builds `gen` as a release does, from the `repository` with the checkout `checkout`, into the file `output`.
@@ -96,34 +100,19 @@ pub fn released_gen(repository: &str, checkout: &Path, output: &Path) -> Result<
             "-o",
         ])
         .arg(output)
-        .arg(format!("-Ldependency={}", libraries().display()))
+        .args(link_arguments(&[
+            "generator",
+            "gen_embed",
+            "mimalloc",
+            "tfsdk",
+        ]))
         .env("GEN_REPOSITORY", repository)
         .env("CARGO_MANIFEST_DIR", checkout.join("generator"));
-    for name in ["generator", "gen_embed", "mimalloc", "tfsdk"] {
-        rustc.arg(format!("--extern={name}={}", library(name).display()));
-    }
     let result = rustc.output().expect("rustc starts");
     match result.status.success() {
         true => Ok(()),
         false => Err(String::from_utf8_lossy(&result.stderr).into_owned()),
     }
-}
-
-fn library(name: &str) -> PathBuf {
-    let arguments = [
-        "build",
-        "--workspace",
-        "--bin=gen",
-        "--examples",
-        "--message-format=json",
-    ];
-    let messages = stdout(cargo::command().args(arguments));
-    let artifact = messages
-        .lines()
-        .filter_map(|line| serde_json::from_str::<Json>(line).ok())
-        .find(|one| one["reason"] == "compiler-artifact" && one["target"]["name"] == name);
-    let artifact = artifact.expect("the library is built");
-    artifact["filenames"][0].as_str().expect("a path").into()
 }
 
 fn stdout(command: &mut Command) -> String {

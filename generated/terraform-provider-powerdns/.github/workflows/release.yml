@@ -46,7 +46,7 @@ jobs:
           persist-credentials: false
       - if: runner.os == 'Linux'
         run: sudo apt-get update && sudo apt-get install --yes musl-tools
-      - run: rustup default 1.95.0
+      - run: rustup default 1.100.1
       - run: bash scripts/release.sh build "$GITHUB_REF_NAME" "$PLATFORM"
       - run: bash scripts/release.sh sbom "$GITHUB_REF_NAME" "$PLATFORM"
       - uses: actions/upload-artifact@v6
@@ -101,7 +101,7 @@ jobs:
         with:
           path: dist
           merge-multiple: true
-      - run: rustup default 1.95.0
+      - run: rustup default 1.100.1
       # This installs gen from the GEN_SOURCE of regeneration.yml, before any step has a secret.
       - run: bash scripts/release.sh package "$GITHUB_REF_NAME"
       - name: Sign

@@ -47,7 +47,7 @@ pub fn manifest(provider: &model::Provider, sdk: &Sdk) -> ManifestView {
     };
     let fields = [
         ("edition", "\"2024\""),
-        ("rust-version", "\"1.95\""),
+        ("rust-version", "\"1.100\""),
         ("publish", "false"),
     ];
     let fields = fields.map(|(field, value)| {

@@ -429,7 +429,7 @@ fn own_parameter(resource: &Resource) -> Option<&str> {
     let read = operations.direct_read();
     let operation = read
         .or(operations.delete.as_ref())
-        .or(Some(&operations.create).filter(|_| operations.read.is_none()))
+        .or(operations.read.is_none().then_some(&operations.create))
         .filter(|_| resource.element.is_none())?;
     // An object that is deleted at the URL of its list has no URL of its own.
     if operations

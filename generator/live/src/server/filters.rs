@@ -62,7 +62,7 @@ impl Server {
                 &object.marker.to_uppercase(),
                 &renamed(&object.marker).to_uppercase(),
             );
-        let second = Some(second.as_str()).filter(|_| !object.history.renames.is_empty());
+        let second = (!object.history.renames.is_empty()).then_some(second.as_str());
         let mut namesakes = Vec::new();
         for name in [first].into_iter().chain(second) {
             let elements = self

@@ -81,7 +81,7 @@ impl Server {
                     return Ok(());
                 }
                 wanted.extend(lost);
-                let wanted = Some(&wanted).filter(|_| !is_whole);
+                let wanted = (!is_whole).then_some(&wanted);
                 if let Some(body) =
                     write_back(&original.body, &now.body, &template.sent, wanted, added)
                 {

@@ -56,7 +56,7 @@ fn by_list(object: &Object, attribute: &str, name: &str, (all, is_complete): Lis
         let value = (stated.and_then(|pointer| element.pointer(pointer)))
             .or_else(|| key?.value(element))
             .or_else(named)
-            .or(Some(element).filter(|_| is_address));
+            .or(is_address.then_some(element));
         value.filter(|one| body::text(one).is_some()).map(is_equal)
     };
     let has_name = |element: &Json| {

@@ -144,7 +144,7 @@ impl<'a> TestObject<'a> {
 
     /// Finds the test object in the response to a read or a list.
     pub fn reading(&self, call: &'a Call, response: &'a Response) -> Option<Reading<'a>> {
-        let body = Some(&response.body).filter(|_| response.is_success())?;
+        let body = response.is_success().then_some(&response.body)?;
         let found = match call.key() {
             None => self.element(body)?,
             Some(key) => (self.find_object(body, Some(&key.value)))

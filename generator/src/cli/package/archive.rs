@@ -92,7 +92,7 @@ pub fn unzip_flat(zip: &[u8]) -> io::Result<Files> {
     for index in 0..archive.len() {
         let mut file = archive.by_index(index)?;
         let name = file
-            .name()
+            .name()?
             .rsplit(['/', '\\'])
             .next()
             .unwrap_or_default()

@@ -1,7 +1,7 @@
 //! Numbers as Terraform has them: decimals of any size.
 
+use bigdecimal::num_bigint::{BigInt, Sign};
 use bigdecimal::{BigDecimal, ToPrimitive, Zero};
-use num_bigint::{BigInt, Sign};
 use std::cmp::Ordering;
 use std::fmt;
 use std::hash::{Hash, Hasher};

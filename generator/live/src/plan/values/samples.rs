@@ -216,7 +216,8 @@ impl Sampler<'_> {
                 return Some(in_days(7));
             }
             () if has_form(attribute, Form::Timestamp) => {
-                return Some(in_days(1)).filter(|_| own.contains("start") || own.contains("begin"));
+                let is_start = own.contains("start") || own.contains("begin");
+                return is_start.then(|| in_days(1));
             }
             () if !meaning::text_may_identify(name, attribute, sample) => return None,
             () if sample.parse::<u64>().is_ok() => {

@@ -125,7 +125,7 @@ pub fn equality(
                 Order::Matched(key) => Equality::MatchedBy(key),
                 Order::Kept | Order::Set => Equality::Exact,
             };
-            (equality, Some(reason).filter(|_| is_notable))
+            (equality, is_notable.then_some(reason))
         }
         _ => (Equality::Exact, format.reason),
     }

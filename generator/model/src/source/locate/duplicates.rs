@@ -58,7 +58,7 @@ pub fn repetitions(text: &str) -> Vec<Repetition> {
         .iter()
         .flat_map(|(_, first, last)| [first.clone(), last.clone()]);
     let places = bytes(text, characters.collect());
-    let pairs = places.chunks_exact(2);
+    let (pairs, _) = places.as_chunks::<2>();
     found
         .into_iter()
         .zip(pairs)

@@ -7,7 +7,7 @@ use crate::value::secrets::Secrets;
 use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use der::Decode as _;
-use der::asn1::UintRef;
+use der::asn1::{AnyRef, UintRef};
 use rustls::SignatureScheme;
 use rustls::sign::Signer;
 use std::time::{SystemTime, UNIX_EPOCH};
@@ -101,8 +101,11 @@ impl ClientKey {
 
 /// TLS encodes the two integers of an ECDSA signature in DER; JOSE pads and joins them.
 fn fixed_width(der: &[u8], half: usize) -> Option<Vec<u8>> {
+    let integers: der::Result<_> = AnyRef::from_der(der).and_then(|sequence| {
+        sequence.sequence(|reader| Ok([UintRef::decode(reader)?, UintRef::decode(reader)?]))
+    });
     let mut joined = Vec::new();
-    for integer in <[UintRef<'_>; 2]>::from_der(der).ok()? {
+    for integer in integers.ok()? {
         let bytes = integer.as_bytes();
         joined.resize(joined.len() + half.checked_sub(bytes.len())?, 0);
         joined.extend(bytes);

@@ -15,7 +15,7 @@ pub(super) struct Fields {
 pub(super) fn parse(certificate: &[u8]) -> der::Result<Fields> {
     let mut certificate = contents(AnyRef::from_der(certificate)?)?;
     let mut fields = contents(certificate.decode()?)?;
-    let is_v1 = fields.peek_tag()? == Tag::Integer;
+    let is_v1 = Tag::peek(&fields)? == Tag::Integer;
     if !is_v1 {
         let _version: AnyRef<'_> = fields.decode()?;
     }

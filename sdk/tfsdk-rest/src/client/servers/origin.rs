@@ -94,7 +94,7 @@ impl Servers<'_> {
         };
         let follows = |one: Use| one.part == Part::Host || one.part == moved.part;
         let follows = self.moving_variable(default)?.is_some_and(follows);
-        Ok(Some(moved.variable.attribute).filter(|_| !follows))
+        Ok((!follows).then_some(moved.variable.attribute))
     }
 
     /// Fails if the user changed the scheme or port but left the host variable at its non-local default: the change is

@@ -225,7 +225,7 @@ fn proposal(api: &Api, found: &SearchResult, known: Option<&Proposal>) -> Propos
     let mut proposal = Proposal {
         noun: found.noun.clone(),
         create: Some(index(&structure.create)),
-        read: Some(index(&structure.read)).filter(|_| !is_listed),
+        read: (!is_listed).then(|| index(&structure.read)),
         update: structure.update.as_ref().map(index),
         delete: Some(index(&structure.delete)),
         list: if is_listed {

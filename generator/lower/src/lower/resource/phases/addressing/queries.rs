@@ -16,7 +16,7 @@ impl Addressing<'_> {
         let steps = [
             (
                 keys::READ,
-                Some(crud.reading.call).filter(|_| !is_listed),
+                (!is_listed).then_some(crud.reading.call),
                 &mut operations.read,
             ),
             (keys::UPDATE, crud.update, &mut operations.update),
