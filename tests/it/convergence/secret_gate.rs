@@ -80,7 +80,7 @@ async fn the_mask_of_an_ignored_secret_is_not_sent() {
 #[tokio::test]
 async fn a_secret_that_an_expression_adds_or_drops_is_named() {
     for (method, source, password, wanted) in [
-        ("patch", "{changes: .}", "first", "has rotated"),
+        ("patch", ".login = {name, password}", "first", "has rotated"),
         ("patch", ".proof = $plan.password", "first", "has rotated"),
         ("put", "{name}", "first", "leaves the secret out"),
         ("patch", "{name}", "second", "was not sent"),
@@ -96,6 +96,35 @@ async fn a_secret_that_an_expression_adds_or_drops_is_named() {
             warning.contains("`password`") && warning.contains(wanted),
             "{source}: {warning}"
         );
+    }
+}
+
+#[tokio::test]
+async fn a_patch_that_an_expression_wraps_or_converts_lacks_an_unchanged_secret() {
+    for source in ["{changes: .}", "{changes: ($current + .)}", ".password |= ascii_downcase"] {
+        let mut api = updating("patch", source).await;
+        let config = |name, password| json!({"name": name, "password": password});
+        api.converges(&config("a", "first")).await;
+        api.set("password", json!("rotated"));
+        api.converges(&config("b", "first")).await;
+        assert_eq!(api.first()["password"], "rotated", "{source}");
+        api.converges(&config("b", "second")).await;
+        assert_eq!(api.first()["password"], "second", "{source}");
+    }
+}
+
+#[tokio::test]
+async fn a_patch_has_an_unchanged_secret_in_what_it_replaces_or_derives_from_a_change() {
+    for (source, place, sent) in [
+        ("{changes: .}", "/changes/password", "first"),
+        (".password = .name + .password", "/password", "bfirst"),
+    ] {
+        let mut api = updating("patch", source).await;
+        api.converges(&json!({"name": "a", "password": "first"})).await;
+        api.set("changes", json!({}));
+        api.apply(&json!({"name": "b", "password": "first"})).await;
+        let body = super::writes::written(&api).pop().unwrap();
+        assert_eq!(body.pointer(place), Some(&json!(sent)), "{source}");
     }
 }
 

@@ -149,12 +149,6 @@ pub const KNOWN_DRAWS: &[KnownDraw] = &[
         kind: Kind::Error,
         reason: "an apply fails for a removed value that the server keeps",
     },
-    KnownDraw {
-        subject: "relay",
-        seed: 811_142_962,
-        kind: Kind::ForeignValueOverwritten,
-        reason: "after a `PATCH` has reset a value, later ones send the members back, and undo the unseen rotation of a secret",
-    },
 ];
 
 /// In `sweep::whole::relay`: no read shows that someone has rotated a masked or omitted secret, so a full body restores

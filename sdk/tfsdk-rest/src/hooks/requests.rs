@@ -303,6 +303,11 @@ impl Rewrite for Rewriter<'_> {
         self.apply(self.of_body(), body)
     }
 
+    fn may_be_stored(&self, name: &str) -> bool {
+        let original = self.evidence.and_then(|evidence| evidence.original.as_ref());
+        original.is_none_or(|original| original.json.get(name).is_some())
+    }
+
     fn restored(&self, body: &Json, envelope: Option<&str>) -> Option<Json> {
         let of_body = envelope.and(self.of_body());
         let expressions = Vec::from_iter(self.of_object().into_iter().chain(of_body));

@@ -37,6 +37,8 @@ pub(crate) struct Record {
     pub is_half_deleted: bool,
     /// The create has failed after its run had ended, so plans replace the object.
     pub is_half_made: bool,
+    /// The top-level attributes with secrets that have survived a partial update which reset other omitted values.
+    pub kept_if_omitted: BTreeSet<String>,
     /// The secrets that the object lacked after an earlier write.
     pub left_out: BTreeSet<String>,
     /// A digest of how the server received the login, at the same times as `endpoint`. Only for a session cookie.
@@ -81,6 +83,7 @@ impl Record {
         Self {
             configured: json("configured"),
             create_only: strings("create_only"),
+            kept_if_omitted: strings("kept_if_omitted"),
             left_out: strings("left_out"),
             unconfirmed: strings("unconfirmed"),
             unset_scopes: strings("unset_scopes"),
@@ -128,6 +131,7 @@ impl Record {
         }
         for (key, all, before) in [
             ("create_only", &self.create_only, &loaded.create_only),
+            ("kept_if_omitted", &self.kept_if_omitted, &loaded.kept_if_omitted),
             ("left_out", &self.left_out, &loaded.left_out),
             ("unset_scopes", &self.unset_scopes, &loaded.unset_scopes),
             ("untracked", &self.untracked, &loaded.untracked),

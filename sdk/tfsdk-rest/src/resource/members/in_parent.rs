@@ -15,6 +15,7 @@ use super::sent_back::Versions;
 use super::snapshot::Snapshot;
 use crate::declaration::{Body, Resource};
 use crate::resource::RestResource;
+use crate::resource::preserve::repeat;
 use crate::resource::write::Write;
 use crate::value::{decode_quietly, pointer};
 use crate::wire::request::{Decision, Masks, View, kind};
@@ -53,9 +54,10 @@ pub(crate) fn lacks_elements(write: Write<'_>, current: &Value) -> bool {
 /// would have made of the read before `write`.
 pub(crate) fn undoes_change(write: Write<'_>, list: &List, refreshed: &Value) -> bool {
     let (decision, content) = (write.decision, write.decision.content());
-    let is_whole =
-        View::of(write.operation) == View::Whole || write.resource.memory().blanks_omitted();
-    if !is_whole || !write.exchange.is_main(write.operation) {
+    let may_be_reset = write.resource.memory().blanks_omitted()
+        && !repeat::is_kept_if_omitted(write.resource, list.attribute.name);
+    let is_sent_back = View::of(write.operation) == View::Whole || may_be_reset;
+    if !is_sent_back || !write.exchange.is_main(write.operation) {
         return false;
     }
     let parents = [content.config, decision.wanted(), content.prior];

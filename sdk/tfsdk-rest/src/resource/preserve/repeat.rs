@@ -5,15 +5,19 @@
 //! first update  PATCH {"name": "b"}               the server empties `note`, and the private state records that
 //! later ones    PATCH {"name": "c", "note": "x"}
 //! ```
+//!
+//! Repeating a secret would undo its rotation, so one that has survived the first update stays out of the later ones.
 
 use super::before;
-use crate::declaration::{Attribute, Resource};
+use crate::declaration::{Attribute, Body, Resource};
 use crate::exchange::Exchange;
 use crate::resource::RestResource;
+use crate::resource::state::settle::Written;
 use crate::resource::write::Write;
-use crate::value::{is_zero, member};
+use crate::value::{is_empty, is_zero, member};
 use crate::wire;
-use crate::wire::request::{Content, Decision};
+use crate::wire::request::{Content, Decision, is_secret, kind};
+use tfsdk::Value;
 
 /// Whether to repeat the arguments that no read returns. That overwrites a password that someone has rotated, so it is
 /// only for a server that would reset it.
@@ -55,9 +59,34 @@ pub(crate) fn unchanged_arguments(write: Write<'_>) -> Vec<&'static str> {
     let mut names = arguments_with_values(write.resource.declaration, content, Unreturned::Include);
     names.retain(|name| {
         let is_contested = before.has_drifted(name) && !member(content.config, name).is_null();
-        !is_contested && member(content.plan, name) == member(content.prior, name)
+        let is_unchanged = member(content.plan, name) == member(content.prior, name);
+        is_unchanged && !is_contested && !is_kept_if_omitted(write.resource, name)
     });
     names
+}
+
+/// After the first update that has reset what it omitted, records the attributes with secrets that no request had, and
+/// that the object has both before and `after` it.
+pub(crate) fn note_kept_secrets(written: Written<'_>, after: &Value) {
+    let Some(before) = written.exchange.pre_read().baseline() else {
+        return;
+    };
+    let ledger = written.exchange.ledger().clone();
+    for attribute in written.resource.declaration.attributes {
+        let has_secret = is_secret(attribute) || attribute.kind.has(is_secret);
+        let was_sent = ledger.accepted().any(|entry| entry.has(attribute));
+        let is_shown = |object: &Value| !is_empty(member(object, attribute.name));
+        if has_secret && !was_sent && is_shown(&before.value) && is_shown(after) {
+            let mut record = written.resource.private.get();
+            record.kept_if_omitted.insert(attribute.name.to_owned());
+        }
+    }
+}
+
+/// Whether [`note_kept_secrets`] has recorded the top-level attribute, and the update is still a partial one.
+pub(crate) fn is_kept_if_omitted(resource: &RestResource, name: &str) -> bool {
+    let update = resource.declaration.binding.update.as_ref();
+    update.map(kind) == Some(Body::Changed) && resource.private.get().kept_if_omitted.contains(name)
 }
 
 /// Makes `decision` send the unconfigured values that someone else has set since the plan, so that a server which

@@ -10,7 +10,7 @@
 
 use super::further::needs_further_reads;
 use super::reads::{self, Awaited};
-use super::{read_first, unchanged};
+use super::{read_first, repeat, unchanged};
 use crate::declaration::{Attribute, Body, Part, Resource, Sent};
 use crate::failure::Failure;
 use crate::resource::concurrency::shared_object;
@@ -169,6 +169,9 @@ pub(crate) fn keep_unmanaged(write: Write<'_>, json: &Json) {
     // If the update's body takes a list of objects under `members`, they go back with their ids and all other
     // properties.
     for list in in_parent::lists_in_update(declaration) {
+        if repeat::is_kept_if_omitted(resource, list.attribute.name) {
+            continue;
+        }
         let place = pointer::in_request(list.attribute);
         let elements = in_parent::list_to_send_back(resource, decision, &list, json);
         pre_read.keep(elements.map(|elements| Kept::new(place, elements, Reason::Elements)));

@@ -5,7 +5,7 @@
 //! | --- | --- |
 //! | The server resets `note`, and the mask of `password` is gone too | The repair restores it |
 //! | The server resets `note`, and no read shows `password` | The apply fails, and the next plan sends it |
-//! | An expression adds it to a partial body | The apply warns |
+//! | An expression builds another value of a partial body from it | The apply warns |
 
 use crate::client::observe::Adaptation;
 use crate::declaration::{Attribute, Resource};

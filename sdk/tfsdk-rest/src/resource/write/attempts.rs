@@ -66,7 +66,7 @@ pub(crate) async fn send_reset(write: Write<'_>) -> Result<Reply, Failure> {
         for name in
             repeat::arguments_with_values(declaration, decision.content(), Unreturned::Include)
         {
-            if decision.is_ignored(name) {
+            if decision.is_ignored(name) && !repeat::is_kept_if_omitted(write.resource, name) {
                 way.decision.resend(name);
             }
         }

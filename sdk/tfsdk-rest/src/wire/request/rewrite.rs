@@ -2,9 +2,10 @@
 //! the whole body.
 //!
 //! A rewrite never sees a part where it expects a whole. An attribute of a merge patch is given all of its value, and
-//! an object of a partial body is filled up with the unchanged values, which are taken out again afterwards.
+//! an object of a partial body gets the unchanged values as `fillers`.
 
 use super::decision::{Decision, is_sendable};
+use super::fillers::Fillers;
 use super::view::{View, carries_nested, kind};
 use super::{Others, encode, removed};
 use crate::declaration::{Attribute, Body, Operation};
@@ -42,44 +43,13 @@ pub(crate) trait Rewrite: std::fmt::Debug {
     /// Takes and returns null for no body.
     fn body(&self, body: Json) -> Result<Json, Failure>;
 
+    /// Whether the server's object may have this top-level property, as far as the read before the request shows.
+    fn may_be_stored(&self, name: &str) -> bool;
+
     /// The result of [`Self::object`] and [`Self::body`] with the stored values that they have lost; `None` if there are
     /// none. An element has no `envelope`, because it is no body.
     fn restored(&self, _body: &Json, _envelope: Option<&str>) -> Option<Json> {
         None
-    }
-}
-
-/// The unchanged values that were added to a partial body, with their pointers in the object.
-#[derive(Default)]
-pub(super) struct Fillers(Vec<(String, Json)>);
-
-impl Fillers {
-    /// Adds to `partial` the members that only `whole` has; with `is_deep`, also inside its objects.
-    fn add(&mut self, partial: &mut Json, whole: &Json, at: &str, is_deep: bool) {
-        let (Json::Object(partial), Json::Object(whole)) = (partial, whole) else {
-            return;
-        };
-        for (name, value) in whole {
-            let place = format!("{at}/{}", pointer::escape(name));
-            match partial.get_mut(name) {
-                Some(inner) if is_deep => self.add(inner, value, &place, true),
-                Some(_) => {}
-                None => {
-                    partial.insert(name.clone(), value.clone());
-                    self.0.push((place, value.clone()));
-                }
-            }
-        }
-    }
-
-    /// Takes out those that the rewrite has left as they were.
-    fn remove(self, body: &mut Json, envelope: &str) {
-        for (place, value) in self.0 {
-            let place = format!("{envelope}{place}");
-            if body.pointer(&place) == Some(&value) {
-                pointer::remove(body, &place);
-            }
-        }
     }
 }
 
@@ -111,7 +81,7 @@ pub(super) fn object(
         convert(rewrite, json, "", &is_replaced)?;
     }
     if kind(operation) == Body::Changed && rewrite.is_beyond_attributes() {
-        fillers.add(json, &whole()?, "", view == View::Merge);
+        fillers = Fillers::fill(decision, json, &whole()?, view == View::Merge);
     }
     *json = rewrite.object(std::mem::take(json))?;
     Ok(fillers)
@@ -126,7 +96,7 @@ pub(super) fn body(
 ) -> Result<Json, Failure> {
     if let Some(rewrite) = others.rewrite {
         body = rewrite.body(body)?;
-        fillers.remove(&mut body, &pointer::of(operation.wraps));
+        fillers.remove(rewrite, &mut body, operation.wraps);
         body = rewrite
             .restored(&body, Some(operation.wraps))
             .unwrap_or(body);

@@ -71,6 +71,8 @@ fn the_draws_that_once_failed_pass() {
         314_244_010, // A sibling lost its secret to a rotation since the plan.
         314_244_410, // The same.
         314_244_938, // A `PATCH` reset an unconfigured value.
+        563_689_210, // A `PATCH` in an envelope restored a rotated secret.
+        811_142_962, // After a `PATCH` had reset a value, later ones restored the rotated secret of a member.
     ]);
 }
 

@@ -83,6 +83,21 @@ async fn one_race_does_not_make_later_updates_overwrite() {
 }
 
 #[tokio::test]
+async fn a_secret_that_has_survived_a_resetting_patch_is_not_repeated() {
+    let shape = Shape {
+        role: Role::Parent,
+        update: Update::Patch,
+        features: vec![Feature::ResetsFilters, Feature::SlotsInBody],
+        ..Shape::default()
+    };
+    let slot = json!({"label": "a", "weight": 1, "passphrase": "hush-second"});
+    let relay = json!({"filters": ["all"], "password": "hush-first", "slots": [slot]});
+    let rotations = json!({"password": "hush-rotated", "slots.a.passphrase": "hush-turned"});
+    let updates = [change(json!({"note": "amber"})), raced("birch", rotations)];
+    require_right(shape, relay, &updates).await;
+}
+
+#[tokio::test]
 async fn an_unchanged_value_is_not_converted_again() {
     for role in [Role::Object, Role::Singleton, Role::Element] {
         for conversion in [Conversion::OneWay, Conversion::Rounding] {

@@ -34,6 +34,7 @@ use super::differences;
 use crate::convergence::{Compared, Leniency, compare_refresh, unite_subsets};
 use crate::exchange::Exchange;
 use crate::resource::RestResource;
+use crate::resource::preserve::repeat;
 use crate::resource::side_effects::{losses, unplanned};
 use crate::resource::update::{shown, unconfirmed};
 use crate::value::Misfit;
@@ -105,6 +106,9 @@ pub(crate) async fn settle(
     }
     // Later updates then know that the server blanks whatever their bodies omit.
     if repairs.proves_resets {
+        if !written.resource.memory().blanks_omitted() {
+            repeat::note_kept_secrets(written, &observed.stored);
+        }
         observed.compared.learned.mark_blanks_omitted();
     }
 

@@ -11,7 +11,7 @@ use crate::failure::{Failure, Observation, Stop, Trait};
 use crate::resource::RestResource;
 use crate::resource::concurrency::shared_object;
 use crate::resource::members::adoption;
-use crate::resource::preserve::unmanaged;
+use crate::resource::preserve::{repeat, unmanaged};
 use crate::resource::write::{DESCEND, Write};
 use crate::value::secrets::may_be_secret;
 use crate::value::{is_empty, places, plain_text, pointer};
@@ -103,11 +103,15 @@ pub(crate) fn check_object(write: Write<'_>, echoed: Option<&Json>) -> Result<()
         write.is_main() && !matches!(kind(operation), Body::Only(_) | Body::Fixed(_));
     let mut collections = shared_object::collections_in(write.resource);
     collections.retain(|_| is_for_object);
+    let carries = |chain: &[&Attribute]| match chain {
+        [only] if repeat::is_kept_if_omitted(write.resource, only.name) => false,
+        _ => carries_nested(operation, chain, write.decision.phase),
+    };
     let history = History::of(write);
     let replacement = Replacement {
         view: view_of_server(write),
         is_for_object,
-        carries: &|chain| carries_nested(operation, chain, write.decision.phase),
+        carries: &carries,
         collections: &collections,
         ..history.replacement(write, [&read, &body])
     };
