@@ -329,6 +329,36 @@ async fn an_upgrade_names_a_duplicate_key_and_keeps_the_state() {
     assert_eq!(state(&api, ""), before);
 }
 
+/// The state is of version 1, but has skipped the rename of that version.
+#[tokio::test]
+async fn a_list_from_another_history_becomes_a_whole_map_or_an_error() {
+    let (document, renamed) = (shelves("put"), "shelves: {rename: racks}");
+    let mut model = regenerated(None, &document, &mapping(&[]));
+    for line in [renamed, "shelves: {rename: racks, type: map, order: {key: label}}"] {
+        model = regenerated(Some(&model), &document, &mapping(&[line]));
+    }
+    for second in ["c", "b"] {
+        let mut api = served("put", &[]).await;
+        let list = json!([{"label": "b", "password": "hush"}, {"label": second, "password": "quiet"}]);
+        api.converges(&config(list)).await;
+        let mut stored = api.core.state(WIDGET).unwrap().clone();
+        stored.schema_version = 1;
+        api.core.set_state(WIDGET, Some(stored));
+        let before = state(&api, "");
+        upgrade(&mut api, &model).await;
+        let result = api.core.refresh(WIDGET).await;
+        if second == "c" {
+            result.unwrap();
+            assert_eq!(state(&api, "/racks/b/password"), "hush");
+            assert_eq!(state(&api, "/racks/c/password"), "quiet");
+        } else {
+            let error = result.err().unwrap().to_string();
+            assert!(error.contains("two of its elements have the key \"b\""), "{error}");
+            assert_eq!(state(&api, ""), before);
+        }
+    }
+}
+
 #[test]
 fn a_key_that_cannot_be_one_is_refused() {
     for (line, expected) in [

@@ -11,6 +11,7 @@
 //! because no read returns a password.
 
 use super::migration::{apply, path_of};
+use super::upgrade::refusal;
 use crate::declaration::{Attribute, Migration, Resource};
 use crate::value::holds_secrets;
 use crate::wire::identity;
@@ -52,7 +53,11 @@ pub(crate) fn reconcile(
         differences.catch_up(resource, *step, &mut state);
     }
     for (path, key) in maps {
-        let _ = apply(Migration::ToMap(path, key), &mut state);
+        let step = Migration::ToMap(path, key);
+        if let Err(obstacle) = apply(step, &mut state) {
+            let error = refusal(resource, step, resource.schema_version, obstacle);
+            return response.diagnostics.extend(error);
+        }
     }
     let Some(lost) = differences.lost(resource, version) else {
         response.json = Some(state.to_string());

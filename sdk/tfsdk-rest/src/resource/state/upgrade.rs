@@ -21,11 +21,19 @@ pub(crate) fn between(
     let upgrades = resource.upgrades.iter();
     for (version, steps) in upgrades.filter(|(version, _)| from < *version && *version <= to) {
         for step in *steps {
-            apply_with_twins(resource, *step, &mut state).map_err(|obstacle| {
+            apply_with_twins(resource, *step, &mut state)
+                .map_err(|obstacle| refusal(resource, *step, *version, obstacle))?;
+        }
+    }
+    Ok(state.to_string())
+}
+
+/// The error for a `step` to the schema `version` that has failed.
+pub(super) fn refusal(resource: &Resource, step: Migration, version: i64, obstacle: Obstacle) -> Diagnostics {
                 let because = match obstacle {
                     Obstacle::Because(reason) => reason.to_owned(),
                     Obstacle::DuplicateKey(key)
-                        if is_shown(resource.attributes, path_of(*step)) =>
+                        if is_shown(resource.attributes, path_of(step)) =>
                     {
                         format!(
                             "two of its elements have the key \"{}\"",
@@ -40,13 +48,9 @@ pub(crate) fn between(
                         "`{}` cannot be upgraded to schema version {version}: {because}. The \
                          state is unchanged. Correct the value with the previous release of the \
                          provider, or remove the object from the state and import it again.",
-                        path_of(*step)
+                        path_of(step)
                     ),
                 )
-            })?;
-        }
-    }
-    Ok(state.to_string())
 }
 
 /// Whether plans show the value at the `path` of a step. One that the schema no longer has may have been a secret.
