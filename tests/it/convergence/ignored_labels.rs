@@ -262,3 +262,34 @@ async fn entries_that_the_server_fills_in_stop_no_update() {
         }
     }
 }
+
+#[tokio::test]
+async fn an_update_keeps_ignored_entries_and_others_that_the_server_fills_in() {
+    for (schema, labels) in shapes() {
+        for update in ["put", "patch"] {
+            let filled = move || labels(&["scan/at=1", "tier=free"]);
+            let respond = move |store: &mut Store, line: &str, body: &Json| match line {
+                "POST /widgets" => store.editing(line, body, |widget| widget["labels"] = filled()),
+                _ => store.respond(line, body),
+            };
+            let mut api = api(
+                &document(update, json!({"labels": schema})),
+                MAPPING,
+                respond,
+            )
+            .await;
+            println!("{update} {schema}");
+            ignore(&mut api).await;
+            for name in ["w", "x", "y"] {
+                api.converges(&json!({"name": name})).await;
+                assert_eq!(sorted(api.first()["labels"].clone()), filled());
+            }
+            api.converges(&json!({"name": "y", "labels": labels(&["team=a"])}))
+                .await;
+            assert_eq!(
+                sorted(api.first()["labels"].clone()),
+                labels(&["scan/at=1", "team=a"])
+            );
+        }
+    }
+}

@@ -334,12 +334,16 @@ async fn an_upgrade_names_a_duplicate_key_and_keeps_the_state() {
 async fn a_list_from_another_history_becomes_a_whole_map_or_an_error() {
     let (document, renamed) = (shelves("put"), "shelves: {rename: racks}");
     let mut model = regenerated(None, &document, &mapping(&[]));
-    for line in [renamed, "shelves: {rename: racks, type: map, order: {key: label}}"] {
+    for line in [
+        renamed,
+        "shelves: {rename: racks, type: map, order: {key: label}}",
+    ] {
         model = regenerated(Some(&model), &document, &mapping(&[line]));
     }
     for second in ["c", "b"] {
         let mut api = served("put", &[]).await;
-        let list = json!([{"label": "b", "password": "hush"}, {"label": second, "password": "quiet"}]);
+        let list =
+            json!([{"label": "b", "password": "hush"}, {"label": second, "password": "quiet"}]);
         api.converges(&config(list)).await;
         let mut stored = api.core.state(WIDGET).unwrap().clone();
         stored.schema_version = 1;
@@ -352,8 +356,11 @@ async fn a_list_from_another_history_becomes_a_whole_map_or_an_error() {
             assert_eq!(state(&api, "/racks/b/password"), "hush");
             assert_eq!(state(&api, "/racks/c/password"), "quiet");
         } else {
-            let error = result.err().unwrap().to_string();
-            assert!(error.contains("two of its elements have the key \"b\""), "{error}");
+            let error = result.map(drop).unwrap_err().to_string();
+            assert!(
+                error.contains("two of its elements have the key \"b\""),
+                "{error}"
+            );
             assert_eq!(state(&api, ""), before);
         }
     }

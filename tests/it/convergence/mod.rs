@@ -62,6 +62,7 @@ mod unknown_collections;
 mod unoffered;
 mod unplanned;
 mod unreadable;
+mod unseen_secrets;
 mod verdicts;
 mod writes;
 

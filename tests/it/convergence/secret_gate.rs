@@ -101,7 +101,11 @@ async fn a_secret_that_an_expression_adds_or_drops_is_named() {
 
 #[tokio::test]
 async fn a_patch_that_an_expression_wraps_or_converts_lacks_an_unchanged_secret() {
-    for source in ["{changes: .}", "{changes: ($current + .)}", ".password |= ascii_downcase"] {
+    for source in [
+        "{changes: .}",
+        "{changes: ($current + .)}",
+        ".password |= ascii_downcase",
+    ] {
         let mut api = updating("patch", source).await;
         let config = |name, password| json!({"name": name, "password": password});
         api.converges(&config("a", "first")).await;
@@ -120,7 +124,8 @@ async fn a_patch_has_an_unchanged_secret_in_what_it_replaces_or_derives_from_a_c
         (".password = .name + .password", "/password", "bfirst"),
     ] {
         let mut api = updating("patch", source).await;
-        api.converges(&json!({"name": "a", "password": "first"})).await;
+        api.converges(&json!({"name": "a", "password": "first"}))
+            .await;
         api.set("changes", json!({}));
         api.apply(&json!({"name": "b", "password": "first"})).await;
         let body = super::writes::written(&api).pop().unwrap();

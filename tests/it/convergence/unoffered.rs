@@ -152,3 +152,68 @@ async fn a_value_that_is_described_as_read_only_is_not_sent_back() {
     let update = update_after_change(&document, json!("south")).await;
     assert_eq!(update.json(), json!({"name": "b"}));
 }
+
+#[tokio::test]
+async fn an_update_keeps_a_value_that_it_takes_whatever_the_mapping_makes_of_it() {
+    let text = json!({"type": "string"});
+    let labels = json!({"type": "object", "additionalProperties": text});
+    let spec =
+        json!({"type": "object", "properties": {"size": text, "zone": text, "labels": labels}});
+    let properties = json!({"labels": labels, "note": text, "spec": spec, "parts": {"type": "array", "items": spec}});
+    let theirs = json!({"team": "b"});
+    for (address, place, value) in [
+        ("labels", "/labels", &theirs),
+        ("note", "/note", &json!("theirs")),
+        ("spec.zone", "/spec/zone", &json!("north")),
+        ("spec.labels", "/spec/labels", &theirs),
+        ("parts.zone", "/parts/0/zone", &json!("north")),
+    ] {
+        for line in [
+            "computed: true",
+            "computed: true, optional: true",
+            "ignore: true",
+        ] {
+            for method in ["put", "patch"] {
+                let mapping =
+                    format!("resources: {{widget: {{attributes: {{{address}: {{{line}}}}}}}}}");
+                let mut api = api(&document(method, properties.clone()), &mapping, replacing).await;
+                let config = |name, size| json!({"name": name, "spec": {"size": size}, "parts": [{"size": "s"}]});
+                api.converges(&config("a", "s")).await;
+                let (parent, name) = place.rsplit_once('/').unwrap();
+                api.store()
+                    .widgets
+                    .get_mut("w1")
+                    .unwrap()
+                    .pointer_mut(parent)
+                    .unwrap()[name] = value.clone();
+                api.converges(&config("b", "m")).await;
+                assert_eq!(
+                    api.first().pointer(place),
+                    Some(value),
+                    "{method} {mapping}"
+                );
+            }
+        }
+    }
+}
+
+#[tokio::test]
+async fn the_first_write_of_a_singleton_keeps_a_computed_value_that_it_takes() {
+    let text = json!({"type": "string"});
+    let settings = content(&json!({"type": "object", "properties": {"title": text, "note": text}}));
+    let mut document = document("", json!({}));
+    document["paths"] = json!({"/settings": {"get": {"responses": {"200": settings}},
+        "put": {"requestBody": settings, "responses": {"200": settings}}}});
+    let mapping = "resources: {settings: {attributes: {note: {computed: true}}}}";
+    let mut api = api(&document, mapping, |store, line, body| {
+        replacing(store, &line.replace("/settings", "/widgets/w1"), body)
+    })
+    .await;
+    api.store()
+        .respond("POST /widgets", &json!({"note": "theirs"}));
+    api.core
+        .apply("acme_settings.s", json!({"title": "a"}))
+        .await
+        .unwrap();
+    assert_eq!(api.first()["note"], "theirs");
+}

@@ -135,11 +135,10 @@ async fn the_request_for_a_member_is_compared_too() {
     .await;
     let config = |note| json!({"name": "a", "rules": [rule(note, "allow")]});
     api.converges(&config("old")).await;
-    let warning = race(&mut api, &config("new"), |api| {
+    yields(&mut api, &config("new"), "rules.action", |api| {
         api.set("rules", json!([rule("old", "deny")]))
     })
     .await;
-    assert!(warning.contains("For `rules.action`"), "{warning}");
 }
 
 #[tokio::test]

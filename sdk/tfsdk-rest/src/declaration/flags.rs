@@ -52,7 +52,7 @@ impl Attribute {
 
     /// States that updates take more than Terraform manages here, and must send it back as they read it: a computed
     /// value, or the other properties of a reference of which the attribute has only the key, or a list whose objects
-    /// have requests of their own.
+    /// have requests of their own. A secret that a follow-up sets cannot be sent back, so it stops a full update.
     pub const fn sent_back(mut self) -> Self {
         self.flags |= SENT_BACK;
         self

@@ -304,7 +304,9 @@ impl Rewrite for Rewriter<'_> {
     }
 
     fn may_be_stored(&self, name: &str) -> bool {
-        let original = self.evidence.and_then(|evidence| evidence.original.as_ref());
+        let original = self
+            .evidence
+            .and_then(|evidence| evidence.original.as_ref());
         original.is_none_or(|original| original.json.get(name).is_some())
     }
 

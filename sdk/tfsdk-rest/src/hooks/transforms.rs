@@ -171,7 +171,7 @@ impl<'a> Transforms<'a> {
         self.without_before_hooks()
     }
 
-    pub(super) fn without_before_hooks(mut self) -> Self {
+    pub(crate) fn without_before_hooks(mut self) -> Self {
         self.runs_before_hooks = false;
         self
     }

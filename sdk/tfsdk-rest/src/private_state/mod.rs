@@ -131,7 +131,11 @@ impl Record {
         }
         for (key, all, before) in [
             ("create_only", &self.create_only, &loaded.create_only),
-            ("kept_if_omitted", &self.kept_if_omitted, &loaded.kept_if_omitted),
+            (
+                "kept_if_omitted",
+                &self.kept_if_omitted,
+                &loaded.kept_if_omitted,
+            ),
             ("left_out", &self.left_out, &loaded.left_out),
             ("unset_scopes", &self.unset_scopes, &loaded.unset_scopes),
             ("untracked", &self.untracked, &loaded.untracked),

@@ -1,7 +1,8 @@
 //! Compares the finished attributes with the schemas, to decide what an update does with the properties that have none.
 //!
 //! The runtime sends back each such property, so it must be told the read-only ones. It sends only the key of a
-//! reference, so it must be told the references that have writable properties beside it.
+//! reference, so it must be told the references that have writable properties beside it. It leaves computed attributes
+//! and those of follow-up requests out of an update, so it must be told the ones that the update takes.
 
 use crate::fit::body::{Body, is_sent, request_pointer};
 use crate::infer::{json_pointer, server_words};
@@ -9,7 +10,9 @@ use crate::lexicon::values;
 use crate::lower::context::Context;
 use crate::lower::field::conventions::only_describes;
 use crate::model::data::ReadOnlyProperties;
-use crate::model::{self, Attribute, AttributeMap, Fact, Kind, Reason, Resource};
+use crate::model::{
+    self, Attribute, AttributeMap, Fact, Kind, Presence, Reason, Resource, Returned, Sent,
+};
 use crate::naming;
 use crate::openapi::{Additional, Api, Schema, Shape};
 use crate::source::Pointer;
@@ -67,17 +70,24 @@ pub fn decide(context: Context<'_>, resource: &mut Resource) {
         read,
         pointer: String::new(),
     };
+    let update_request = Body::request(api, calls.of(api, update), &update.wraps);
+    let is_full = update.sends_full_object();
+    let is_echo = update.body == model::Body::Echo || resource.element.is_some();
+    if !is_echo {
+        let place = Place {
+            request: update_request,
+            ..root.clone()
+        };
+        mark_taken(api, &mut resource.attributes, &place, is_full);
+    }
     let mut search = Search {
         api,
         visited: 0,
         read_only: Vec::new(),
         references: Vec::new(),
     };
-    search.object(&resource.attributes, &[], &root, update.sends_full_object());
-    if !search.read_only.is_empty()
-        && update.body != model::Body::Echo
-        && resource.element.is_none()
-    {
+    search.object(&resource.attributes, &[], &root, is_full);
+    if !search.read_only.is_empty() && !is_echo {
         search.read_only.dedup();
         resource.reasons.push(Reason::of(ReadOnlyProperties(
             search.read_only.iter().map(String::as_str).collect(),
@@ -86,6 +96,69 @@ pub fn decide(context: Context<'_>, resource: &mut Resource) {
     for address in search.references {
         mark(&mut resource.attributes, &address);
     }
+}
+
+/// Marks the `attributes` of the object at `place` that an update would erase: it takes them, and has no value for them.
+fn mark_taken(api: &Api, attributes: &mut AttributeMap, place: &Place, is_replaced: bool) {
+    let in_body = |one: &Attribute| is_sent(one) && one.sent != Sent::OnCreate;
+    let sent = Vec::from_iter(
+        attributes
+            .values()
+            .filter(|one| in_body(one) && !one.inline)
+            .map(request_pointer),
+    );
+    for attribute in attributes.values_mut() {
+        let pointer = json_pointer::normalize(&attribute.wire);
+        let steps = Vec::from_iter(Pointer::parse(&pointer).segments());
+        let property = steps
+            .iter()
+            .fold(place.clone(), |outer, name| outer.property(api, name));
+        if attribute.inline
+            || steps.is_empty()
+            || !property.request.exists()
+            || property.is_read_only()
+        {
+            continue;
+        }
+        if in_body(attribute) {
+            if let Some(members) = attribute.kind.object_mut() {
+                mark_taken(api, members, &property.inside(api), true);
+            }
+            continue;
+        }
+        let is_within =
+            |inner: &str, outer: &str| format!("{inner}/").starts_with(&format!("{outer}/"));
+        let is_sent_by_other = sent
+            .iter()
+            .any(|other| is_within(other, &pointer) || is_within(&pointer, other));
+        // A partial body replaces only nested objects.
+        let may_be_erased = is_replaced || steps.len() > 1;
+        let is_key = steps.last().is_some_and(|name| may_be_needed(name));
+        if may_be_erased
+            && !is_sent_by_other
+            && !is_key
+            && let Some(because) = why_guarded(attribute)
+        {
+            attribute.reasons.push(Fact::SentBack.because(because));
+        }
+    }
+}
+
+/// What the runtime does for an attribute that the update takes and omits. `None` if the mapping has not caused that, since
+/// inference decides it for the values that it leaves to the server.
+fn why_guarded(attribute: &Attribute) -> Option<&'static str> {
+    if !attribute.is_mapped() || attribute.is(Fact::SentBack) || attribute.is(Fact::Echoed) {
+        return None;
+    }
+    if attribute.presence == Presence::Computed {
+        // The result of an expression is not what the server has.
+        let is_as_stored =
+            attribute.returned == Returned::Always && !attribute.is(Fact::Expression);
+        return is_as_stored.then_some("the update takes it, and so sends it as the server has it");
+    }
+    let is_secret = attribute.sensitive && attribute.kind == Kind::String;
+    (is_secret && !attribute.replaces)
+        .then_some("the update takes this secret too, and stops before it may erase it")
 }
 
 fn mark(attributes: &mut AttributeMap, address: &[String]) {

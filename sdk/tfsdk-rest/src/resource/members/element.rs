@@ -27,6 +27,7 @@ use super::slots::Need;
 use super::snapshot::Snapshot;
 use crate::client::watch::{Event, Watched};
 use crate::convergence::Theirs;
+use crate::convergence::unplanned::{self, Sides};
 use crate::declaration::Attribute;
 use crate::declaration::Sent;
 use crate::exchange::Accepted;
@@ -171,7 +172,13 @@ impl Session<'_> {
             parent.object,
             parent.decision,
         );
-        self.check_secrets(write, &bodies, &stored)?;
+        let mut added = self.added.iter();
+        let is_new =
+            added.any(|slot| list.have_similar_keys(&self.slots[*slot].state, &stored.value));
+        list.check_secrets(write, &bodies, &stored, is_new)?;
+        if !is_new {
+            self.check_changes_of_others(write, slot, &bodies)?;
+        }
         let is_whole = View::of(&request.style()) == View::Whole;
         let mut sending = Watched::new(self.send(slot, request, &mut bodies, edit));
         let accepted = loop {
@@ -211,9 +218,52 @@ impl Session<'_> {
         Ok(Need::Nothing)
     }
 
-    /// The values of the element that someone else has changed since the plan, and that the update must keep: those that
-    /// are not configured, or are under `ignore_changes`.
-    fn changes_of_others(&self, slot: usize) -> Option<Theirs> {
+    /// Fails if the first of `bodies` would undo what someone else has changed in the element since the plan.
+    fn check_changes_of_others(
+        &self,
+        write: Write<'_>,
+        slot: usize,
+        bodies: &Bodies,
+    ) -> Result<(), Failure> {
+        let (list, element) = (self.list, &bodies.ways[0]);
+        let was_planned = write.exchange.concurrent_changes().planned().is_some();
+        let is_merged = View::of(&element.style) == View::Merge;
+        let Some(current) = self.refreshed(slot) else {
+            return Ok(());
+        };
+        if !was_planned || is_merged {
+            return Ok(());
+        }
+        let (plan, prior) = (self.decided_of(slot), &self.slots[slot].state);
+        let mut replaced = element.decision.replaced_by(&element.style);
+        replaced.retain(|one| {
+            !list.is_key(one) && changed(one, member(&current, one.name), member(prior, one.name))
+        });
+        let mut expected = plan.clone();
+        if let Some(theirs) = self.changes_of_others(slot) {
+            theirs.put_into(&mut expected);
+        }
+        let sides = Sides {
+            plan,
+            prior,
+            refreshed: &current,
+            before: &current,
+            after: &expected,
+        };
+        let content = Content::update(self.config_of(slot), plan, prior);
+        let undone = unplanned::find(list.members(), &replaced, content, sides);
+        if undone.is_empty() {
+            return Ok(());
+        }
+        let name = list.attribute.name;
+        Err(changed_outside(
+            write,
+            undone.iter().map(|address| format!("{name}.{address}")),
+        ))
+    }
+
+    /// The element of `slot` as a refresh would take it from the last read.
+    fn refreshed(&self, slot: usize) -> Option<Value> {
         let (list, state) = (self.list, &self.slots[slot].state);
         let read = self.snapshot.as_ref()?;
         let refreshed = settle::refreshed(
@@ -222,7 +272,14 @@ impl Session<'_> {
             read.object.clone(),
         );
         let refreshed = Snapshot::of(list, &refreshed);
-        let current = refreshed.find(list, state)?.clone();
+        refreshed.find(list, state).cloned()
+    }
+
+    /// The values of the element that someone else has changed since the plan, and that the update must keep: those that
+    /// are not configured, or are under `ignore_changes`.
+    fn changes_of_others(&self, slot: usize) -> Option<Theirs> {
+        let (list, state) = (self.list, &self.slots[slot].state);
+        let current = self.refreshed(slot)?;
         let name = list.attribute.name;
         let is_ignored =
             |member: &str| self.parent.decision.is_ignored(&format!("{name}.{member}"));

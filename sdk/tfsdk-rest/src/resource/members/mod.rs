@@ -72,6 +72,7 @@ mod slots;
 mod snapshot;
 
 pub(crate) use attempt::MemberWrite;
+pub(crate) use erased::check_planned_members;
 pub(crate) use operations::{Edit, has_members, is_object_list, scalar_operation};
 pub(crate) use pending::{PendingMembers, changed_collections, members_after_create};
 

@@ -9,38 +9,56 @@
 //! PATCH  /clusters/7/pools/13
 //! ```
 
+use super::list::List;
 use super::parent::{read_parent, unshown_addition};
 use super::sent_edit::SentEdit;
 use super::session::Session;
 use super::snapshot::{Snapshot, StoredElement};
+use crate::declaration::Resource;
+use crate::exchange::Exchange;
 use crate::failure::Failure;
 use crate::resource::waiting::consistency;
 use crate::value::projection;
+use tfsdk::Value;
 use tfsdk::value::json::Json;
+
+/// Reads `list` in the parent that has the ids of `object`.
+pub(super) async fn read_list(
+    declaration: &'static Resource,
+    exchange: &Exchange<'_>,
+    object: &Value,
+    list: &List,
+) -> Result<Snapshot, Failure> {
+    // The reader also keeps the raw JSON, from which an update sends back the properties without an attribute.
+    let (edits_to_overlay, includes_further_reads) = (Vec::new(), true);
+    let reader = exchange.capturing(edits_to_overlay, includes_further_reads);
+    let parent = Box::pin(read_parent(declaration, &reader, object)).await?;
+    let captured = reader.into_captured();
+    // If nothing has been written yet, this read may serve as the update's baseline.
+    exchange.note_read_of_members(&parent.value, &captured);
+    exchange.mask_secrets_of(&parent.value);
+    let list_json = projection::read(list.attribute, &captured.json);
+    let json_elements = list_json
+        .as_deref()
+        .and_then(Json::as_array)
+        .unwrap_or_default();
+    Ok(Snapshot {
+        json: json_elements.to_vec(),
+        elements: Snapshot::of(list, &parent.value).elements,
+        object: parent.value,
+    })
+}
 
 impl Session<'_> {
     /// Reads the parent once.
     pub(crate) async fn read(&self) -> Result<Snapshot, Failure> {
-        let (exchange, list) = (self.parent.exchange, self.list);
-        // The reader also keeps the raw JSON, from which an update sends back the properties without an attribute.
-        let (edits_to_overlay, includes_further_reads) = (Vec::new(), true);
-        let reader = exchange.capturing(edits_to_overlay, includes_further_reads);
-        let declaration = self.parent.resource.declaration;
-        let parent = Box::pin(read_parent(declaration, &reader, self.parent.object)).await?;
-        let captured = reader.into_captured();
-        // If nothing has been written yet, this read may serve as the update's baseline.
-        exchange.note_read_of_members(&parent.value, &captured);
-        exchange.mask_secrets_of(&parent.value);
-        let list_json = projection::read(list.attribute, &captured.json);
-        let json_elements = list_json
-            .as_deref()
-            .and_then(Json::as_array)
-            .unwrap_or_default();
-        Ok(Snapshot {
-            json: json_elements.to_vec(),
-            elements: Snapshot::of(list, &parent.value).elements,
-            object: parent.value,
-        })
+        read_list(
+            self.parent.resource.declaration,
+            self.parent.exchange,
+            self.parent.object,
+            self.list,
+        )
+        .await
     }
 
     /// Reads until `is_current` holds, or for as long as reads may lag. Returns the last read.

@@ -29,28 +29,31 @@ pub(crate) fn between(
 }
 
 /// The error for a `step` to the schema `version` that has failed.
-pub(super) fn refusal(resource: &Resource, step: Migration, version: i64, obstacle: Obstacle) -> Diagnostics {
-                let because = match obstacle {
-                    Obstacle::Because(reason) => reason.to_owned(),
-                    Obstacle::DuplicateKey(key)
-                        if is_shown(resource.attributes, path_of(step)) =>
-                    {
-                        format!(
-                            "two of its elements have the key \"{}\"",
-                            one_line(&key, 200)
-                        )
-                    }
-                    Obstacle::DuplicateKey(_) => "two of its elements have the same key".to_owned(),
-                };
-                Diagnostics::from_error(
-                    format!("Cannot upgrade the state of {}", resource.type_name),
-                    format!(
-                        "`{}` cannot be upgraded to schema version {version}: {because}. The \
+pub(super) fn refusal(
+    resource: &Resource,
+    step: Migration,
+    version: i64,
+    obstacle: Obstacle,
+) -> Diagnostics {
+    let because = match obstacle {
+        Obstacle::Because(reason) => reason.to_owned(),
+        Obstacle::DuplicateKey(key) if is_shown(resource.attributes, path_of(step)) => {
+            format!(
+                "two of its elements have the key \"{}\"",
+                one_line(&key, 200)
+            )
+        }
+        Obstacle::DuplicateKey(_) => "two of its elements have the same key".to_owned(),
+    };
+    Diagnostics::from_error(
+        format!("Cannot upgrade the state of {}", resource.type_name),
+        format!(
+            "`{}` cannot be upgraded to schema version {version}: {because}. The \
                          state is unchanged. Correct the value with the previous release of the \
                          provider, or remove the object from the state and import it again.",
-                        path_of(step)
-                    ),
-                )
+            path_of(step)
+        ),
+    )
 }
 
 /// Whether plans show the value at the `path` of a step. One that the schema no longer has may have been a secret.

@@ -31,14 +31,25 @@ pub(crate) async fn send_checked(
     write: Write<'_>,
     echoed: Option<&Json>,
 ) -> Result<Reply, Failure> {
+    match build_checked(write, echoed).await? {
+        Some(request) => Box::pin(delayed::send_while_current(write, request)).await,
+        None => Box::pin(unfound(write)).await,
+    }
+}
+
+/// The request of [`send_checked`]. `None` if the object is gone.
+pub(super) async fn build_checked(
+    write: Write<'_>,
+    echoed: Option<&Json>,
+) -> Result<Option<Request>, Failure> {
     let Some(current) = current_for(write).await? else {
-        return Box::pin(unfound(write)).await;
+        return Ok(None);
     };
     check::check_changes_of_others(write)?;
     check::check_object(write, echoed)?;
     let request = build(write, echoed, current.as_ref())?;
     check::check_rewritten(write, &request)?;
-    Box::pin(delayed::send_while_current(write, request)).await
+    Ok(Some(request))
 }
 
 fn build(

@@ -31,7 +31,19 @@ pub(crate) fn covers(response: &str, secret: &str) -> bool {
 /// Whether `text` looks like the mask of any secret.
 pub(crate) fn is_mask(text: &str) -> bool {
     let is_cut = text.len() <= 24 && (text.contains("...") || text.contains('\u{2026}'));
-    is_word(text) || is_cut || pieces(text).len() > 1
+    is_word(text) || is_cut || is_status(text) || pieces(text).len() > 1
+}
+
+/// Whether `text` only says whether there is a secret, as `is set` and `(not configured)` do.
+fn is_status(text: &str) -> bool {
+    let text = text
+        .trim_matches(|sign| "<>[]()".contains(sign))
+        .to_ascii_lowercase();
+    let mut words = text.split([' ', '_', '-']).rev();
+    words
+        .next()
+        .is_some_and(|last| is_listed(last, "configured set unchanged unset"))
+        && words.all(|word| is_listed(word, "already is not"))
 }
 
 /// The length of the shortest password hash, that of `crypt`.

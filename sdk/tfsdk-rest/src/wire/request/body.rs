@@ -2,8 +2,8 @@
 
 use super::decision::Decision;
 use super::exclusive::without_rivals;
-use super::json_patch::commands;
 use super::fillers::Fillers;
+use super::json_patch::commands;
 use super::rewrite;
 use super::view::{View, kind};
 use super::{Content, Others, Source, echo, encode, form, mask, multipart, stated, version, whole};

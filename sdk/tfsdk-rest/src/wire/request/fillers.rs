@@ -26,7 +26,12 @@ pub(super) struct Fillers {
 
 impl Fillers {
     /// Adds to `partial` the members that only `whole` has; with `is_deep`, also inside its objects.
-    pub(super) fn fill(decision: &Decision, partial: &mut Json, whole: &Json, is_deep: bool) -> Self {
+    pub(super) fn fill(
+        decision: &Decision,
+        partial: &mut Json,
+        whole: &Json,
+        is_deep: bool,
+    ) -> Self {
         let mut fillers = Self::default();
         fillers.add(partial, whole, "", is_deep);
         for (address, _) in decision.unchanged_secrets() {
@@ -34,7 +39,9 @@ impl Fillers {
             fillers.secrets.extend(found);
         }
         let properties = partial.as_object().into_iter().flatten();
-        fillers.names.extend(properties.map(|(name, _)| name.clone()));
+        fillers
+            .names
+            .extend(properties.map(|(name, _)| name.clone()));
         fillers
     }
 
@@ -73,7 +80,9 @@ impl Fillers {
         if secrets.is_empty() {
             return;
         }
-        let envelope = self.envelope(rewrite, body).unwrap_or_else(|| pointer::of(wraps));
+        let envelope = self
+            .envelope(rewrite, body)
+            .unwrap_or_else(|| pointer::of(wraps));
         let without_changes = self.rewritten_alone(rewrite, wraps).unwrap_or_default();
         for (place, value) in secrets {
             let place = format!("{envelope}{place}");

@@ -44,7 +44,9 @@ pub(crate) trait Rewrite: std::fmt::Debug {
     fn body(&self, body: Json) -> Result<Json, Failure>;
 
     /// Whether the server's object may have this top-level property, as far as the read before the request shows.
-    fn may_be_stored(&self, name: &str) -> bool;
+    fn may_be_stored(&self, _name: &str) -> bool {
+        true
+    }
 
     /// The result of [`Self::object`] and [`Self::body`] with the stored values that they have lost; `None` if there are
     /// none. An element has no `envelope`, because it is no body.

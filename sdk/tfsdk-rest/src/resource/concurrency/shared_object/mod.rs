@@ -158,6 +158,7 @@ pub(crate) fn collections_in(resource: &RestResource) -> Vec<Collection<'static>
         attributes: one.declaration.attributes,
         pointer: pointer::of(one.element.at),
         config: &Value::Null,
+        prior: &Value::Null,
     };
     element_types(resource)
         .into_iter()

@@ -125,7 +125,7 @@ impl Split {
         let current = self
             .read_entries(inner, read(), PrivateState::default())
             .await?;
-        let (ignored, others) = self
+        let (ignored, _) = self
             .entries
             .partition(&current, |key| self.ignored.contains(key));
         if ignored.is_null() {
@@ -133,11 +133,16 @@ impl Split {
         }
         // If the server has filled in all entries, the update's own read shows none, and the prior state must agree.
         let mut is_hidden = false;
-        if others.is_null() && self.entries.is_empty(planned_at(&prior, self.address)) {
+        if self.entries.is_empty(planned_at(&prior, self.address)) {
             let shown = self
                 .read_entries(inner, read(), only_memory(private))
                 .await?;
             is_hidden = self.entries.is_empty(&shown);
+        }
+        // The update sends such entries back by itself, also those that are not ignored.
+        let planned = planned_at(&plan, self.address);
+        if is_hidden && !planned.is_unknown() && self.entries.is_empty(planned) {
+            return Ok([config, plan, prior]);
         }
         let with_ignored = |declared: Value| {
             let all = planned_at(&declared, self.address);

@@ -15,7 +15,7 @@ use crate::resource::preserve::{repeat, unmanaged};
 use crate::resource::write::{DESCEND, Write};
 use crate::value::secrets::may_be_secret;
 use crate::value::{is_empty, places, plain_text, pointer};
-use crate::wire::request::losses::{Cause, Loss, Origin, Replacement};
+use crate::wire::request::losses::{Cause, Loss, Origin, Replacement, is_unread_text};
 use crate::wire::request::{
     Content, Decision, Effect, Payload, Phase, Request, View, address, carries_nested, is_sendable,
     kind,
@@ -181,7 +181,36 @@ pub(crate) fn check_rewritten(write: Write<'_>, request: &Request) -> Result<(),
             })
     });
     losses.extend(hidden);
+    losses.extend(in_hidden_elements(write, &history, [&original, object]));
     require_none(write, losses)
+}
+
+/// The unread secrets of the elements that a `from` filters out, and that the body sends back. `original` and `body` are
+/// as the API has them.
+fn in_hidden_elements(
+    write: Write<'_>,
+    history: &History,
+    [original, body]: [&Json; 2],
+) -> BTreeSet<Loss> {
+    let Some(shown) = write.exchange.pre_read().baseline() else {
+        return BTreeSet::new();
+    };
+    let count = |address: &str, object: &Json| {
+        places::of(
+            write.decision.attributes,
+            address,
+            object,
+            places::in_response,
+        )
+        .len()
+    };
+    let mut losses = history.replacement(write, [original, body]).losses();
+    losses.retain(|loss| {
+        let has_hidden =
+            count(&loss.address, original) > count(&loss.address, &shown.captured.json);
+        loss.is_foreign && loss.cause == Cause::Unread && has_hidden
+    });
+    losses
 }
 
 fn any_attribute(attributes: &[Attribute], holds: &dyn Fn(&Attribute) -> bool) -> bool {
@@ -275,6 +304,7 @@ fn reason(loss: &Loss) -> String {
         Cause::Unversioned(version) => {
             format!("the write-only value is sent only when `{version}` changes")
         }
+        Cause::SetApart => "only a further request has the secret, when it changes".to_owned(),
         Cause::Dropped => {
             "an expression in the provider's mapping leaves the secret out".to_owned()
         }
@@ -287,6 +317,7 @@ fn way_on(loss: &Loss) -> String {
         Cause::Unversioned(version) => format!(
             "Change `{version}` in the same apply. That sends the configured value, or removes the secret if there is none."
         ),
+        Cause::SetApart => format!("Change `{}` in the same apply, or make this change outside Terraform.", loss.address),
         _ if loss.is_foreign => {
             "Make this change outside Terraform, or manage that element with its secret in the same resource.".to_owned()
         }
@@ -307,7 +338,7 @@ pub(crate) fn note_unset(write: Write<'_>) {
         let is_sent = replaced.iter().any(|one| one.name == chain[0].name)
             && carries_nested(operation, chain, step.phase);
         let is_erased = view == View::Whole || view == View::Top && chain.len() > 1;
-        if is_sent && is_tracked(attribute) {
+        if is_sent && (is_tracked(attribute) || is_unread_text(attribute)) {
             let has_value = !is_empty(step.wanted) && !step.wanted.is_unknown();
             if has_value && step.effect(attribute) != Effect::Remove {
                 set.insert(address(chain));

@@ -1,5 +1,6 @@
 //! Fails a plan whose apply would stop for a secret. It reads the object, and builds and checks each request as the apply
-//! does. Any other failure is left to the apply, and so are the requests for single elements.
+//! does. Any other failure is left to the apply. So are the create and the destroy of an `element`, since the same apply may
+//! first remove the sibling that has the secret.
 //!
 //! ```text
 //! configuration: accounts = [{name = "ann", password = "s3"}]
@@ -7,21 +8,22 @@
 //! apply:         PUT [{"name": "ann", "password": "s3"}, {"name": "eve"}]    eve may lose her password
 //! ```
 
-use super::lost_secrets::{check_object, is_tracked};
+use super::lost_secrets::is_tracked;
 use crate::convergence::ignored::Ignored;
-use crate::declaration::{Attribute, OnDestroy, Operation};
+use crate::declaration::{Attribute, Kind, OnDestroy, Operation};
 use crate::failure::{Failure, Stop};
-use crate::hooks::Known;
-use crate::resource::members::adoption;
+use crate::hooks::{Known, Transforms};
+use crate::resource::members::{self, adoption};
 use crate::resource::ownership::shared_collections;
 use crate::resource::plan::write_only_versions;
 use crate::resource::preserve::read_first;
 use crate::resource::update::decide;
 use crate::resource::write::echo::{self, Prepared};
-use crate::resource::write::{self, DESCEND, SKIP_MEMBERS, Write};
+use crate::resource::write::{self, DESCEND, SKIP_MEMBERS, Write, current, element};
 use crate::resource::{RestResource, delete, identity, import};
 use crate::value::secrets::mask;
 use crate::value::{embedded, is_empty, pointer, untyped};
+use crate::wire::request::losses::{is_set_apart, is_unread_text};
 use crate::wire::request::{Content, Decision, View};
 use tfsdk::Value;
 use tfsdk::resource::ModifyPlanRequest;
@@ -34,11 +36,15 @@ pub(crate) async fn check_planned_secrets(
 ) -> Result<(), Failure> {
     let (declaration, config) = (resource.declaration, request.config);
     // Terraform plans again during the apply, when the unknown values are known.
-    if plan == request.prior || !config.is_wholly_known() || declaration.binding.element.is_some() {
+    if plan == request.prior || !config.is_wholly_known() {
+        return Ok(());
+    }
+    let is_update = !plan.is_null() && !request.prior.is_null();
+    if declaration.binding.element.is_some() && !is_update {
         return Ok(());
     }
     let prior = &import::listed::without_unlisted_imports(resource, plan, request.prior);
-    let Some((decision, mut operations)) = planned_write(resource, config, plan, prior) else {
+    let Some((decision, operations)) = planned_write(resource, config, plan, prior) else {
         return Ok(());
     };
     let content = decision.content();
@@ -46,7 +52,6 @@ pub(crate) async fn check_planned_secrets(
         Value::Null => plan.clone(),
         _ => decide::update_arguments(declaration, content),
     };
-    operations.retain(|operation| may_lack_secret(resource, operation, &decision));
     let can_be_read = identity::missing_identity(declaration, arguments).is_empty();
     let Some(client) = resource.client().ok().filter(|_| can_be_read) else {
         return Ok(());
@@ -55,29 +60,49 @@ pub(crate) async fn check_planned_secrets(
         .config(content.config)
         .plan(content.plan)
         .prior(prior);
-    for operation in operations {
-        let exchange = &resource
+    let new_exchange = || {
+        let mut exchange = resource
             .exchange(client, request.context, known)
             .keeping_originals();
+        // Such a hook may have effects.
+        exchange.transforms = exchange.transforms.map(Transforms::without_before_hooks);
         exchange.concurrent_changes().check_against(prior.clone());
+        exchange
+    };
+    for operation in operations {
+        let exchange = &new_exchange();
         let write = Write::new(resource, exchange, operation, arguments, &decision);
-        if let Err(failure) = Box::pin(rehearse(write)).await
-            && failure.stop() == Some(Stop::Secret)
-        {
-            return Err(failure);
+        if may_lack_secret(write) {
+            only_for_secret(Box::pin(rehearse(write)).await)?;
         }
     }
+    if is_update && let Some(read) = &declaration.binding.read {
+        let exchange = &new_exchange();
+        let write = Write::new(resource, exchange, read, arguments, &decision);
+        only_for_secret(Box::pin(members::check_planned_members(write)).await)?;
+    }
     Ok(())
+}
+
+fn only_for_secret(result: Result<(), Failure>) -> Result<(), Failure> {
+    match result {
+        Err(failure) if failure.stop() == Some(Stop::Secret) => Err(failure),
+        _ => Ok(()),
+    }
 }
 
 async fn rehearse(write: Write<'_>) -> Result<(), Failure> {
     read_first::read_first(write).await?;
     let mut decision = write.decision.clone();
     decision.omit_masks(write.decision.content().config);
-    match echo::prepare(write.with(&decision)).await? {
-        Prepared::Body { decision, echoed } => check_object(write.with(&decision), echoed.as_ref()),
-        Prepared::Gone(_) => Ok(()),
+    let write = write.with(&decision);
+    if write.resource.declaration.binding.element.is_some() {
+        return element::rehearse(write).await;
     }
+    if let Prepared::Body { decision, echoed } = echo::prepare(write).await? {
+        current::build_checked(write.with(&decision), echoed.as_ref()).await?;
+    }
+    Ok(())
 }
 
 /// `None` unless the apply writes an object that exists: by an update, a reset in place of a delete, or the create of an
@@ -115,7 +140,22 @@ fn planned_write(
 }
 
 /// Whether the request is worth a read: it replaces elements of others, a mask, or a secret that Terraform does not send.
-fn may_lack_secret(resource: &RestResource, operation: &Operation, decision: &Decision) -> bool {
+fn may_lack_secret(write: Write<'_>) -> bool {
+    let (resource, operation, decision) = (write.resource, write.operation, write.decision);
+    let object = Kind::Object(decision.attributes);
+    let is_rewritten = write
+        .exchange
+        .transforms
+        .is_some_and(|all| all.rewrites(operation));
+    // Only the finished body shows which secrets an expression leaves out, and only the read which other elements there are.
+    let is_opaque = is_rewritten || resource.declaration.binding.element.is_some();
+    if is_opaque && object.has(is_tracked) {
+        return true;
+    }
+    if View::of(operation) == View::Whole && object.has(is_set_apart) {
+        return true;
+    }
+    let is_imported = resource.private.get().was_imported();
     let shared = shared_collections::shared_in(resource.declaration, operation, decision);
     let mut may_lack = shared
         .iter()
@@ -142,9 +182,10 @@ fn may_lack_secret(resource: &RestResource, operation: &Operation, decision: &De
             let is_replaced = View::of(operation) == View::Whole || chain.len() > 1 || is_beside;
             let is_unset = is_empty(step.wanted) || step.wanted.is_unknown();
             let texts = embedded::strings(&untyped::json(step.prior).unwrap_or_default());
+            let is_unimported = is_imported && is_unread_text(attribute);
             may_lack |= is_replaced
                 && is_unset
-                && (is_tracked(attribute) || attribute.kind.has(is_tracked));
+                && (is_tracked(attribute) || attribute.kind.has(is_tracked) || is_unimported);
             may_lack |= texts.iter().any(|text| {
                 mask::is_stand_in(text) || mask::is_digest(text) && is_tracked(attribute)
             });

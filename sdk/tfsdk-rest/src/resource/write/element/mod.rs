@@ -64,6 +64,22 @@ pub(crate) async fn send_or_edit_parent(
     }
 }
 
+/// Builds and checks the update of an element, and sends only its read.
+pub(crate) async fn rehearse(write: Write<'_>) -> Result<(), Failure> {
+    let binding = write.resource.declaration.binding;
+    let (Some(element), Some(read)) = (binding.element, &binding.read) else {
+        return Ok(());
+    };
+    let reply = write.exchange.call(read, write.arguments, None).await?;
+    let parent = Parent::from_reply(write, Collection { read, element }, reply)?;
+    let is_repeat = false;
+    let Edited::Parent(edited) = edit::apply(write, &parent, Intent::Put, is_repeat)? else {
+        return Ok(());
+    };
+    let body = body_of(write, &parent, &edited, &BTreeSet::new());
+    secrets::check_parent(write, &parent, &edited, &body)
+}
+
 /// Reads, edits and writes the parent. Starts over from the read after a conflict (once), and after each rejection of
 /// the parent's other properties.
 async fn write_element(

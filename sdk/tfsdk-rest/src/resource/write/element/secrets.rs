@@ -46,6 +46,7 @@ pub(super) fn check_parent(
         .filter(|one| one.type_name == own_type)
     {
         collection.config = write.decision.content().config;
+        collection.prior = write.decision.content().prior;
     }
     // Only the parent's own resource type says which of its properties are secrets.
     let declared = shared_object::parent_type(write.resource);

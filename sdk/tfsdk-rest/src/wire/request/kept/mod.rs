@@ -267,7 +267,7 @@ impl Finder {
             false => Stored::Planned,
         };
         let is_replaced = stored == Stored::Other || variants::changes(attributes, values);
-        if path.is_empty() && self.phase == Phase::Update {
+        if path.is_empty() {
             self.unoffered(attributes, json, at, values);
         }
         for (name, json) in json.as_object().into_iter().flatten() {

@@ -1,5 +1,6 @@
 //! Compares a finished body with the object as it was read, and lists the secrets that the request would lose. The plan and
-//! the apply call it for every kind of write. This file follows the attributes, and `raw` the JSON that has none.
+//! the apply call it for every kind of write. This file follows the attributes, `omitted` judges those that the body lacks, and
+//! `raw` follows the JSON that has none.
 //!
 //! | The read has | The body that replaces it has | [`Cause`] |
 //! | --- | --- | --- |
@@ -10,15 +11,17 @@
 //!
 //! A secret that the plan removes is no loss, and neither is one that the mapping's `kept_by` vouches for.
 
+mod omitted;
 mod raw;
+
+pub(crate) use omitted::{is_set_apart, is_unread_text};
 
 use super::kept::{Key, is_another, is_replaced_variant};
 use super::{Content, Decision, View, address, is_of_another_variant};
 use crate::declaration::{Attribute, Equality, Kind, Sent};
 use crate::value::secrets::{mask, may_be_secret};
 use crate::value::{
-    at, decode_quietly, elements, embedded, is_empty, is_zero, member, pair, places, pointer,
-    resembles,
+    at, decode_quietly, elements, embedded, member, pair, places, pointer, resembles,
 };
 use std::collections::BTreeSet;
 use tfsdk::Value;
@@ -63,8 +66,9 @@ pub(crate) struct Collection<'a> {
     pub type_name: &'static str,
     pub attributes: &'static [Attribute],
     pub pointer: String,
-    /// The configuration of one element, or null.
+    /// The configuration and the prior state of one element, or null.
     pub config: &'a Value,
+    pub prior: &'a Value,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -87,6 +91,8 @@ pub(crate) enum Cause {
     Unversioned(&'static str),
     /// An expression or a hook has taken it out of the body.
     Dropped,
+    /// Only a follow-up request sends it, and only when it changes.
+    SetApart,
 }
 
 /// One object or value in each of its versions. A missing one is null.
@@ -168,7 +174,11 @@ impl Search<'_> {
             let is_sent_back = attribute.sent != Sent::Never
                 && outer.iter().any(|one| one.kind.element().is_some())
                 && !(self.write.carries)(outer);
-            let is_taken = (self.write.carries)(&chain) || !value.body.is_null() || is_sent_back;
+            let is_left_to_follow_up = self.write.is_for_object && is_set_apart(attribute);
+            let is_taken = (self.write.carries)(&chain)
+                || !value.body.is_null()
+                || is_sent_back
+                || is_left_to_follow_up;
             let is_excluded = is_of_another_variant(attribute, object.wanted)
                 || attribute.is_form() && value.wanted.is_null();
             if !is_taken || is_excluded || attribute.is_kept_by_omission() {
@@ -217,6 +227,15 @@ impl Search<'_> {
         value: Versions,
         object: Versions,
     ) {
+        // The element of others goes back with the `""` that reads may have in place of its secret.
+        let is_blank = value.origin == Origin::Foreign
+            && may_be_secret(attribute)
+            && !attribute.is_kept_by_mask()
+            && value.body.as_str() == Some("")
+            && value.body == value.read;
+        if is_blank {
+            return self.omitted(attribute, chain, value, object);
+        }
         if value.body.is_null() {
             if value.is_replaced {
                 self.omitted(attribute, chain, value, object);
@@ -241,109 +260,6 @@ impl Search<'_> {
                 self.add(chain, &[], Cause::Digest, value.origin)
             }
             _ => self.document(attribute, chain, inside),
-        }
-    }
-
-    /// Judges an attribute that the body lacks, although it replaces the `object` around it.
-    fn omitted(
-        &mut self,
-        attribute: &Attribute,
-        chain: &[&Attribute],
-        value: Versions,
-        object: Versions,
-    ) {
-        let is_secret = may_be_secret(attribute) || attribute.is_kept_unread();
-        let is_real = |own: &Value| {
-            let is_mask = is_secret && own.as_str().is_some_and(mask::is_stand_in);
-            !own.is_null() && !own.is_unknown() && !is_mask
-        };
-        // The request has it elsewhere, or the plan removes it.
-        let is_planned =
-            value.wanted != value.prior || !value.prior.as_str().is_some_and(looks_masked);
-        if is_planned && (is_real(value.wanted) || is_real(value.prior)) && !attribute.write_only {
-            return;
-        }
-        if let Kind::Object(members) = attribute.kind
-            && (!value.read.is_null() || !attribute.returned)
-        {
-            return self.object(members, chain, value);
-        }
-        let holds_unread = !attribute.returned && attribute.kind.has(may_be_secret);
-        if !is_secret && !holds_unread {
-            return self.masks_in(attribute, chain, value, object);
-        }
-        if let Some(cause) = self.cause(attribute, chain, value, object) {
-            self.add(chain, &[], cause, value.origin);
-        }
-    }
-
-    /// Why the object may have the omitted secret; `None` if it has none, or is meant to lose it.
-    fn cause(
-        &self,
-        attribute: &Attribute,
-        chain: &[&Attribute],
-        value: Versions,
-        object: Versions,
-    ) -> Option<Cause> {
-        let (write, address) = (self.write, address(chain));
-        let content = write.decision.content();
-        let is_own = value.origin != Origin::Foreign;
-        let is_unset = is_own && write.unset.contains(&address);
-        let is_configured = is_own && !at(content.config, &address).is_null();
-        let is_shown = !is_empty(&decode_quietly(&Kind::Dynamic, value.read));
-        let mut versions = write.versions.iter();
-        let version = versions.find(|(secret, version)| {
-            *secret == address && is_own && !at(write.prior, version).is_null()
-        });
-        if let Some(pair @ (_, version)) =
-            version.filter(|_| !write.decision.repeats_secrets || !is_configured)
-        {
-            let is_at_risk = content.unchanged.contains(pair) && (is_configured || !is_unset);
-            return is_at_risk.then_some(Cause::Unversioned(version));
-        }
-        if attribute.write_only && !value.wanted.is_null() {
-            return None;
-        }
-        // The version of a twin in an element has no address.
-        let parent = chain.iter().rev().nth(1);
-        if let Some(version) = parent.and_then(|one| attribute.twin_version(one.kind.members())) {
-            let [wanted, prior] =
-                [object.wanted, object.prior].map(|one| member(one, version.name));
-            if !prior.is_null() {
-                return (wanted == prior).then_some(Cause::Unversioned(version.name));
-            }
-        }
-        if is_shown || value.read.is_null() && value.prior.as_str().is_some_and(mask::is_stand_in) {
-            return Some(Cause::Masked);
-        }
-        let is_ignored = is_own && attribute.write_only && write.decision.is_ignored(&address);
-        let may_exist = !is_unset && self.may_be_unread(attribute, chain, value, object);
-        (is_ignored || may_exist).then_some(Cause::Unread)
-    }
-
-    /// Whether the object may have a secret for which the read has nothing.
-    fn may_be_unread(
-        &self,
-        attribute: &Attribute,
-        chain: &[&Attribute],
-        value: Versions,
-        object: Versions,
-    ) -> bool {
-        let is_never_read = !attribute.returned || attribute.write_only;
-        let is_null = object.read.pointer(&pointer::of_attribute(attribute)) == Some(&Json::Null);
-        if is_null && !is_never_read || raw::shows(value.siblings, attribute) {
-            return false;
-        }
-        match value.origin {
-            Origin::Terraform => false,
-            Origin::Imported => true,
-            // Nobody has set up an object that has only empty values.
-            Origin::Existing => is_never_read && has_arguments(chain, self.write, object.read),
-            // If no element shows a secret that Terraform has, reads hide it, whatever the document says.
-            Origin::Foreign => {
-                let own = places::values(chain, self.write.decision.content().config);
-                is_never_read || attribute.may_be_withheld() || !own.into_iter().all(is_empty)
-            }
         }
     }
 
@@ -430,6 +346,7 @@ impl Search<'_> {
             write: Replacement {
                 type_name: collection.type_name,
                 decision: &decision,
+                prior: collection.prior,
                 is_for_object: true,
                 carries: &|chain| chain.iter().all(|one| one.sent != Sent::Never),
                 collections: &[],
@@ -462,17 +379,6 @@ fn json_at<'j>(json: &'j Json, place: &str) -> &'j Json {
 
 fn looks_masked(text: &str) -> bool {
     mask::stands_in("", text)
-}
-
-/// Whether the object `read`, which has the last attribute of `chain`, has a value for any argument.
-fn has_arguments(chain: &[&Attribute], write: Replacement<'_>, read: &Json) -> bool {
-    let members = match chain {
-        [.., parent, _] => parent.kind.members(),
-        _ => write.decision.attributes,
-    };
-    let stored = decode_quietly(&Kind::Object(members), read);
-    let mut arguments = members.iter().filter(|one| one.is_argument());
-    arguments.any(|one| !is_zero(member(&stored, one.name)))
 }
 
 /// For each of the `stored` elements of `list`, the position of the same one in `others`.

@@ -267,6 +267,23 @@ pub(super) fn shows(json: &Json, attribute: &Attribute) -> bool {
     is_shown
 }
 
+/// What a flag of `object`, such as `has_password` or `passwordSet`, says of the secret `attribute`.
+pub(super) fn flag(object: &Json, attribute: &Attribute) -> Option<bool> {
+    let secret = fold(attribute.name);
+    let mut properties = object.as_object().into_iter().flatten();
+    properties.find_map(|(name, value)| {
+        let name = fold(name);
+        let is_flag = matches!(
+            name.split_once(&secret)?,
+            ("has", "") | ("" | "is", "set" | "isset" | "configured")
+        );
+        match value {
+            Json::Bool(is_set) if is_flag => Some(*is_set),
+            _ => None,
+        }
+    })
+}
+
 /// Whether `element` is like `{"key": "TOKEN", "secured": true}`. Any one sign is common in other objects too.
 fn is_withheld_pair(element: &Json, siblings: &Json) -> bool {
     const MARKS: &str = "encrypted issecret masked secret secure secured sensitive";

@@ -1,0 +1,159 @@
+//! Judges an attribute that a body lacks, although it replaces the object around it: may the object have a secret there?
+//!
+//! | Evidence | Example | The object |
+//! | --- | --- | --- |
+//! | The read has a value | `"key": "****"` | Has the secret |
+//! | It has a flag | `"has_key": false` | Is as the flag says |
+//! | Another element shows its secret | `[{"key": "s3"}, {}]` | Has none |
+//! | None, and Terraform has created the object | | Has none |
+//! | None, and it was imported | | May have it |
+//! | None, and it is someone else's element | | May have it if requests require it, or reads hide such secrets |
+
+use super::{Cause, Origin, Replacement, Search, Versions, looks_masked, raw};
+use crate::declaration::{Attribute, Kind, Presence};
+use crate::value::secrets::{mask, may_be_secret};
+use crate::value::{at, decode_quietly, enum_members, is_empty, is_zero, member, places, pointer};
+use crate::wire::request::address;
+use tfsdk::Value;
+use tfsdk::value::json::Json;
+
+impl Search<'_> {
+    /// Judges an attribute that the body lacks, although it replaces the `object` around it.
+    pub(super) fn omitted(
+        &mut self,
+        attribute: &Attribute,
+        chain: &[&Attribute],
+        value: Versions,
+        object: Versions,
+    ) {
+        let is_unimported = value.origin == Origin::Imported && is_unread_text(attribute);
+        let is_secret = may_be_secret(attribute) || attribute.is_kept_unread() || is_unimported;
+        let is_real = |own: &Value| {
+            let is_mask = is_secret && own.as_str().is_some_and(mask::is_stand_in);
+            !own.is_null() && !own.is_unknown() && !is_mask
+        };
+        if is_set_apart(attribute) && value.wanted == value.prior && !is_empty(value.prior) {
+            return self.add(chain, &[], Cause::SetApart, value.origin);
+        }
+        // The request has it elsewhere, or the plan removes it.
+        let is_planned =
+            value.wanted != value.prior || !value.prior.as_str().is_some_and(looks_masked);
+        if is_planned && (is_real(value.wanted) || is_real(value.prior)) && !attribute.write_only {
+            return;
+        }
+        if let Kind::Object(members) = attribute.kind
+            && (!value.read.is_null() || !attribute.returned)
+        {
+            return self.object(members, chain, value);
+        }
+        let holds_unread = !attribute.returned && attribute.kind.has(may_be_secret);
+        if !is_secret && !holds_unread {
+            return self.masks_in(attribute, chain, value, object);
+        }
+        if let Some(cause) = self.cause(attribute, chain, value, object) {
+            self.add(chain, &[], cause, value.origin);
+        }
+    }
+
+    /// Why the object may have the omitted secret; `None` if it has none, or is meant to lose it.
+    fn cause(
+        &self,
+        attribute: &Attribute,
+        chain: &[&Attribute],
+        value: Versions,
+        object: Versions,
+    ) -> Option<Cause> {
+        let (write, address) = (self.write, address(chain));
+        let content = write.decision.content();
+        let is_own = value.origin != Origin::Foreign;
+        let is_unset = is_own && write.unset.contains(&address);
+        let is_configured = is_own && !at(content.config, &address).is_null();
+        let is_shown = !is_empty(&decode_quietly(&Kind::Dynamic, value.read));
+        let mut versions = write.versions.iter();
+        let version = versions.find(|(secret, version)| {
+            *secret == address && is_own && !at(write.prior, version).is_null()
+        });
+        if let Some(pair @ (_, version)) =
+            version.filter(|_| !write.decision.repeats_secrets || !is_configured)
+        {
+            let is_at_risk = content.unchanged.contains(pair) && (is_configured || !is_unset);
+            return is_at_risk.then_some(Cause::Unversioned(version));
+        }
+        if attribute.write_only && !value.wanted.is_null() {
+            return None;
+        }
+        // The version of a twin in an element has no address.
+        let parent = chain.iter().rev().nth(1);
+        if let Some(version) = parent.and_then(|one| attribute.twin_version(one.kind.members())) {
+            let [wanted, prior] =
+                [object.wanted, object.prior].map(|one| member(one, version.name));
+            if !prior.is_null() {
+                return (wanted == prior).then_some(Cause::Unversioned(version.name));
+            }
+        }
+        if is_shown || value.read.is_null() && value.prior.as_str().is_some_and(mask::is_stand_in) {
+            return Some(Cause::Masked);
+        }
+        if let Some(is_set) = raw::flag(object.read, attribute) {
+            return is_set.then_some(Cause::Masked);
+        }
+        let is_ignored = is_own && attribute.write_only && write.decision.is_ignored(&address);
+        let may_exist = !is_unset && self.may_be_unread(attribute, chain, value, object);
+        (is_ignored || may_exist).then_some(Cause::Unread)
+    }
+
+    /// Whether the object may have a secret for which the read has nothing.
+    fn may_be_unread(
+        &self,
+        attribute: &Attribute,
+        chain: &[&Attribute],
+        value: Versions,
+        object: Versions,
+    ) -> bool {
+        let is_never_read = !attribute.returned || attribute.write_only;
+        let is_null = object.read.pointer(&pointer::of_attribute(attribute)) == Some(&Json::Null);
+        if is_null && !is_never_read || raw::shows(value.siblings, attribute) {
+            return false;
+        }
+        match value.origin {
+            Origin::Terraform => false,
+            Origin::Imported => true,
+            // Nobody has set up an object that has only empty values.
+            Origin::Existing => is_never_read && has_arguments(chain, self.write, object.read),
+            // If no element shows a secret that Terraform has, reads hide it, whatever the document says.
+            Origin::Foreign => {
+                let objects = [self.write.decision.content().config, self.write.prior];
+                let mut own = objects
+                    .into_iter()
+                    .flat_map(|object| places::values(chain, object));
+                let is_hidden = is_never_read || attribute.may_be_withheld() || !own.all(is_empty);
+                is_hidden || attribute.presence == Presence::Required
+            }
+        }
+    }
+}
+
+/// Whether the object `read`, which has the last attribute of `chain`, has a value for any argument.
+fn has_arguments(chain: &[&Attribute], write: Replacement<'_>, read: &Json) -> bool {
+    let members = match chain {
+        [.., parent, _] => parent.kind.members(),
+        _ => write.decision.attributes,
+    };
+    let stored = decode_quietly(&Kind::Object(members), read);
+    let mut arguments = members.iter().filter(|one| one.is_argument());
+    arguments.any(|one| !is_zero(member(&stored, one.name)))
+}
+
+/// Whether it is a string that an import cannot read, and for which users can configure `""` if the object has none.
+pub(crate) fn is_unread_text(attribute: &Attribute) -> bool {
+    let is_free = attribute.validators.is_empty() && enum_members(attribute).is_empty();
+    matches!(attribute.kind, Kind::String) && !attribute.returned && is_free
+}
+
+/// Whether a follow-up sets this secret, although the document says that the update takes it too.
+pub(crate) fn is_set_apart(attribute: &Attribute) -> bool {
+    attribute.is_sent_back()
+        && attribute.is_argument()
+        && matches!(attribute.kind, Kind::String)
+        && may_be_secret(attribute)
+}
