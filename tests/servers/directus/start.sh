@@ -4,10 +4,8 @@
 . "$(dirname "$0")/../lib.sh"
 
 TOKEN=admin-token-not-a-secret
-# Install scripts do not run, so package.json picks an isolated-vm that ships binaries.
-PATH=$ROOT/bin:$PATH
-node_and_packages() { conda_packages nodejs=22 && npm_packages; }
-install_once node_and_packages
+# Install scripts do not run, so package.json picks an isolated-vm that ships binaries for Node.js 26.
+install_once npm_packages
 start_postgres directus
 mkdir -p "$DATA"/{uploads,extensions}
 export HOST=127.0.0.1 PORT PUBLIC_URL="$URL" SECRET=not-a-secret-not-a-secret-0123456789 DB_CLIENT=pg DB_CONNECTION_STRING="$POSTGRES_URL" \
