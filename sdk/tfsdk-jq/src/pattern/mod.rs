@@ -101,39 +101,42 @@ impl Pattern {
         Ok(Self { matcher, is_global })
     }
 
-    /// The first match, or all with the flag `g`.
-    pub(crate) fn find<'a>(&'a self, text: &'a str) -> Box<dyn Iterator<Item = Match> + 'a> {
+    /// The first match, or all with the flag `g`. As in jq, an empty match may directly follow another match.
+    pub(crate) fn find<'a>(&'a self, text: &'a str) -> impl Iterator<Item = Match> + 'a {
         let most = if self.is_global { usize::MAX } else { 1 };
-        match &self.matcher {
-            Matcher::Jq(regex, names) => Box::new(find_all(regex, names, text).take(most)),
-            Matcher::Ecma(regex) => Box::new(regex.find_iter(text).take(most).map(ecma::convert)),
+        let mut next = Some(0);
+        let matches = std::iter::from_fn(move || {
+            let found = self.matcher.find_from(text, next.take()?)?;
+            let end = found.range.end;
+            if found.range.is_empty() {
+                next = (end < text.len()).then(|| text.advance_position(end));
+            } else {
+                next = Some(end);
+            }
+            Some(found)
+        });
+        matches.take(most)
+    }
+}
+
+impl Matcher {
+    fn find_from(&self, text: &str, start: usize) -> Option<Match> {
+        match self {
+            Self::Jq(regex, names) => find_metered(regex, names, text, start),
+            Self::Ecma(regex) => ecma::find(regex, text, start, MOST_BACKTRACKS as u64),
         }
     }
 }
 
-/// As in jq, an empty match may directly follow another match.
-fn find_all<'a>(
-    regex: &'a Regex,
-    names: &'a Names,
-    text: &'a str,
-) -> impl Iterator<Item = Match> + 'a {
-    let mut next = Some(0);
-    std::iter::from_fn(move || {
-        let metered = MeteredText(text);
-        let outcome = regex.captures_from_pos(&metered, next.take()?);
-        let captures = outcome.unwrap_or_else(|_| budget::stop(budget::TOO_MUCH_WORK))?;
-        let range = captures.get(0)?;
-        if range.is_empty() {
-            next = (range.end < text.len()).then(|| text.advance_position(range.end));
-        } else {
-            next = Some(range.end);
-        }
-        let groups = (1..=names.len()).map(|group| captures.get(group));
-        Some(Match {
-            range,
-            groups: groups.collect(),
-            names: Arc::clone(names),
-        })
+fn find_metered(regex: &Regex, names: &Names, text: &str, start: usize) -> Option<Match> {
+    let metered = MeteredText(text);
+    let outcome = regex.captures_from_pos(&metered, start);
+    let captures = outcome.unwrap_or_else(|_| budget::stop(budget::TOO_MUCH_WORK))?;
+    let groups = (1..=names.len()).map(|group| captures.get(group));
+    Some(Match {
+        range: captures.get(0)?,
+        groups: groups.collect(),
+        names: Arc::clone(names),
     })
 }
 
