@@ -44,7 +44,9 @@ mod tests {
     fn a_search_that_backtracks_too_often_ends_the_run() {
         let outcome = |length| {
             let regex = compile(r"^(a|aa)+\y", "").unwrap();
-            budget::isolated(0, move || find(&regex, &"a".repeat(length), 0, 1000).is_some())
+            budget::isolated(0, move || {
+                find(&regex, &"a".repeat(length), 0, 1000).is_some()
+            })
         };
         assert_eq!(outcome(3), Ok(false));
         assert_eq!(outcome(99), Err(budget::TOO_MUCH_WORK.to_owned()));

@@ -25,7 +25,7 @@ struct Frame {
 pub fn repetitions(text: &str) -> Vec<Repetition> {
     let mut frames: Vec<Frame> = Vec::new();
     let mut found: Vec<(String, Range<usize>, Range<usize>)> = Vec::new();
-    for event in Parser::new_from_str(text) {
+    for event in Parser::new_from_iter(text.chars().map(printable)) {
         let Ok((event, span)) = event else { break };
         match event {
             Event::MappingStart(..) => frames.push(Frame {
@@ -70,6 +70,14 @@ pub fn repetitions(text: &str) -> Vec<Repetition> {
         .collect()
 }
 
+/// A JSON string may have these characters, at which a YAML parser stops.
+fn printable(character: char) -> char {
+    match character {
+        '\u{7f}'..='\u{9f}' | '\u{fffe}' | '\u{ffff}' => char::REPLACEMENT_CHARACTER,
+        other => other,
+    }
+}
+
 /// Switches between key and value after one of them has ended.
 fn advance(frames: &mut [Frame]) {
     if let Some(frame) = frames.last_mut() {
@@ -102,5 +110,11 @@ mod tests {
         );
         let json = r#"{"k": [{"k": 1}], "k": "k"}"#;
         assert_eq!(found(json), [("k".to_owned(), 1, 18)]);
+    }
+
+    #[test]
+    fn a_control_character_in_json_hides_no_later_key() {
+        let json = "{\"k\": \"\u{92}\", \"k\": 1}";
+        assert_eq!(found(json), [("k".to_owned(), 1, 12)]);
     }
 }
