@@ -6,7 +6,7 @@ use std::collections::BTreeMap;
 use std::path::Path;
 
 /// The format is unstable, and a field that was renamed would be read as absent.
-const FORMAT_VERSION: u64 = 57;
+const FORMAT_VERSION: u64 = 61;
 
 pub struct Crates {
     docs: BTreeMap<String, Json>,
