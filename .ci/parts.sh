@@ -230,13 +230,14 @@ part_emulated() {
 }
 
 part_windows() {
-  needs rust_sources
   check "types for Windows" .ci/cross/build check x86_64-pc-windows-msvc
 }
 
 part_targets() {
-  needs rust_sources
-  check "types for macOS and Windows" .ci/cross/build check
+  local target
+  for target in {x86_64,aarch64}-{apple-darwin,pc-windows-msvc}; do
+    check "types for $target" .ci/cross/build check "$target"
+  done
 }
 
 static_package() {

@@ -18,8 +18,6 @@ provide_histories() {
 
 provide_musl() { step "the target of a static gen" .ci/install-musl; }
 
-provide_rust_sources() { step "the sources of Rust's standard library" .ci/cross/install sources; }
-
 provide_cross_tools() { step "compilers and emulators for other platforms" .ci/cross/install; }
 
 # The wrapper stays set for the tests, which call Cargo and would otherwise compile the workspace again.
