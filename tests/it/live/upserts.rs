@@ -1,11 +1,12 @@
 //! No write reaches somebody else's object through a key that the document does not name.
 
 use super::shop::{Call, Response, Shop};
-use super::sound;
 use super::updates::{shop, vans};
+use super::{printed, sound};
 use serde_json::{Value as Json, json};
 
 const KIND: &str = "kind: {type: string, enum: [wall, floor, roof]}";
+const PROVIDER: &str = "provider: {type: string, example: acme}";
 
 /// A write that has the `keys` of another shelf goes to that shelf.
 fn keyed_by(keys: &'static [&str]) -> impl FnMut(&mut Call) -> Response {
@@ -180,16 +181,48 @@ fn the_raw_creates_of_a_search_and_an_experiment_avoid_a_taken_choice_too() {
 }
 
 #[test]
-fn a_documented_upsert_without_a_list_needs_a_value_from_the_user() {
-    let shop = vans(KIND, &["kind"], |call| call.usual());
-    describe_as_upsert(&shop, "/vans");
-    let report = harmless_run(&shop, "van", 1).to_string();
-    assert!(report.contains("no list shows"), "{report}");
+fn a_create_gets_no_example_that_only_one_object_has() {
+    let shop = shop(PROVIDER, false, keyed_by(&["provider"]));
+    let theirs = json!([{"provider": "acme"}, {"provider": "other"}]);
+    fill(&shop, &["provider"], theirs);
+    let report = harmless_run(&shop, "shelf --fix", 1).to_string();
+    assert!(
+        report.contains("an existing object has the same `provider`"),
+        "{report}"
+    );
     assert_eq!(shop.writes(), [""; 0]);
-    let report = shop
-        .project
-        .overridden("van", "resources: {shop_van: {create: {kind: roof}}}", 0);
-    assert_eq!(sound(&report), 1, "{report}");
+}
+
+#[test]
+fn an_example_that_two_objects_share_is_no_key() {
+    let shop = shop(PROVIDER, false, |call| call.usual());
+    let theirs = json!([{"provider": "acme"}, {"provider": "acme"}]);
+    fill(&shop, &["provider"], theirs);
+    assert_eq!(sound(&harmless_run(&shop, "shelf", 0)), 1);
+}
+
+#[test]
+fn without_a_list_a_possible_key_needs_a_value_from_the_user() {
+    for (property, name, value, is_documented) in [
+        (KIND, "kind", "roof", false),
+        (PROVIDER, "provider", "mine", false),
+        ("level: {type: integer}", "level", "7", true),
+    ] {
+        let shop = vans(property, &[name], |call| call.usual());
+        if is_documented {
+            describe_as_upsert(&shop, "/vans");
+        }
+        let preview = printed(&shop.project.output("van --dry-run", 0));
+        let request = format!("`{name}` (van, required): no list shows");
+        assert!(preview.contains(&request), "{preview}");
+        let report = harmless_run(&shop, "van --fix", 1).to_string();
+        assert!(report.contains("no list shows"), "{report}");
+        assert_eq!(shop.writes(), [""; 0]);
+
+        let overrides = format!("resources: {{shop_van: {{create: {{{name}: {value}}}}}}}");
+        let report = shop.project.overridden("van", &overrides, 0);
+        assert_eq!(sound(&report), 1, "{report}");
+    }
 }
 
 #[test]

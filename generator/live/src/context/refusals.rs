@@ -2,7 +2,6 @@
 //! and the faults for which several types have found no mapping line, so that later tests do not search again.
 //! Also the references that have done no harm in several types, whose targets later tests read less often.
 
-use crate::forecast::with_sampler;
 use crate::outcome::{Outcome, Recorded, Step, Symptom};
 use crate::plan::TestPlan;
 use crate::table::{Argument, Table};
@@ -110,7 +109,9 @@ fn sample(test_plan: &TestPlan, path: &str) -> Option<Sample> {
         Some(reference) => reference.type_name.clone(),
         None => format!(
             "{:?}",
-            with_sampler(test_plan, |sampler| sampler.probe(path))?.values
+            test_plan
+                .with_sampler(|sampler| sampler.probe(path))?
+                .values
         ),
     };
     Some((path.to_owned(), values))

@@ -2,9 +2,8 @@
 //! at once that `qzxwvkaaa` is no time zone, which would otherwise take a run to find out.
 
 use super::text::{hint, rule_line, type_pattern, values_for};
-use super::{MARKER, with_sampler};
 use crate::body;
-use crate::plan::{Class, Planner, Sampler, choices};
+use crate::plan::{Class, Planner, SAMPLE_MARKER, Sampler, choices};
 use gen_lower::report::Analysis;
 use serde_json::Value as Json;
 use std::collections::{BTreeMap, BTreeSet};
@@ -38,9 +37,7 @@ impl Guesses {
         let mut guesses = Self::default();
         for test_plan in created.iter().filter_map(|name| planner.test_plan(name)) {
             let is_tested = tested.contains(&test_plan.type_name);
-            with_sampler(&test_plan, |sampler| {
-                guesses.add(analysis, sampler, is_tested)
-            });
+            test_plan.with_sampler(|sampler| guesses.add(analysis, sampler, is_tested));
         }
         guesses
     }
@@ -116,5 +113,5 @@ fn free_value_hint(sampler: &Sampler, path: &str) -> Option<String> {
 fn has_sample(sampler: &Sampler, path: &str) -> bool {
     sampler
         .probe(path)
-        .is_some_and(|probe| probe.new_value(&Json::Null, None, MARKER).is_some())
+        .is_some_and(|probe| probe.new_value(&Json::Null, None, SAMPLE_MARKER).is_some())
 }

@@ -3,7 +3,6 @@
 //! Each value is validated alone, in a provider whose arguments are all optional. That provider is never configured.
 
 use super::certainty::{Use, fails_with_invalid_update, indispensable_types};
-use super::with_sampler;
 use crate::body;
 use crate::options::{Options, Selection};
 use crate::plan::{Planner, TestPlan, placeholders, suggestion};
@@ -150,7 +149,9 @@ impl Checker<'_> {
         let subject = format!("`{path}` of `{}`", test_plan.type_name);
         let differs_by_run =
             placeholders(&value.to_string()).any(|name| ["sink", "unique_number"].contains(&name));
-        let text = with_sampler(test_plan, |sampler| sampler.expand(value)).to_string();
+        let text = test_plan
+            .with_sampler(|sampler| sampler.expand(value))
+            .to_string();
         let filled = self.fill_placeholders(&subject, &text);
         // The test gives a reference the shape of its argument.
         if filled != text && test_plan.references.contains_key(path) {

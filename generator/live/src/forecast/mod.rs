@@ -12,14 +12,11 @@ pub use text::{SKIP_VARIANT, rule_line, type_pattern, values_for};
 use crate::body;
 use crate::options::{Options, Selection};
 use crate::outcome::Step;
-use crate::plan::{Adjustments, Planner, Sampler, TestPlan, candidates, conflicting_attributes};
+use crate::plan::{Planner, SAMPLE_MARKER, Sampler, TestPlan, candidates, conflicting_attributes};
 use gen_lower::report::Analysis;
 use gen_model::model::{Fact, Presence};
 use serde_json::Value as Json;
 use std::collections::{BTreeMap, BTreeSet};
-
-/// As long as the marker of an object.
-const MARKER: &str = "qzxwvkaaa";
 
 /// The causes of untried arguments, the widest first.
 pub struct Forecast {
@@ -72,6 +69,8 @@ enum Lack {
     /// The value of a scope, for this reason.
     Scope(String),
     Value,
+    /// A value that no other object has, in a type without a list.
+    FreeValue,
     SecondValue,
     /// It has values, which only a create can send.
     Always,
@@ -130,9 +129,14 @@ impl Findings {
         let Some(test_plan) = planner.with_parents(type_name).unwrap_or_default().pop() else {
             return;
         };
-        for (path, lack) in with_sampler(&test_plan, |sampler| lacks(planner, sampler)) {
-            self.add(planner, type_name, path, lack);
+        let unverifiable = test_plan.unverifiable_keys();
+        for (path, lack) in test_plan.with_sampler(|sampler| lacks(planner, sampler)) {
+            // One rule gives such an argument both its values.
+            if !unverifiable.contains(&path) {
+                self.add(planner, type_name, path, lack);
+            }
         }
+        self.add_unverifiable(planner, &test_plan);
         for path in never_removed(&test_plan) {
             self.add(planner, type_name, path, Lack::Removal);
         }
@@ -143,7 +147,8 @@ impl Findings {
         let Some(test_plan) = planner.test_plan(type_name) else {
             return;
         };
-        for path in with_sampler(&test_plan, |sampler| sampler.lacking_in_create()) {
+        self.add_unverifiable(planner, &test_plan);
+        for path in test_plan.with_sampler(|sampler| sampler.lacking_in_create()) {
             if test_plan.pair(&path).is_some_and(|[kind, _]| *kind == path)
                 && test_plan.pair_advice(&path).is_some()
             {
@@ -151,6 +156,12 @@ impl Findings {
             }
             let lack = lack(planner, &test_plan, &Json::Null, &path).unwrap_or(Lack::Value);
             self.add(planner, type_name, path, lack);
+        }
+    }
+
+    fn add_unverifiable(&mut self, planner: &Planner, test_plan: &TestPlan) {
+        for path in test_plan.unverifiable_keys() {
+            self.add(planner, &test_plan.type_name, path, Lack::FreeValue);
         }
     }
 
@@ -259,11 +270,11 @@ fn lacks(planner: &Planner, sampler: &Sampler) -> Vec<(String, Lack)> {
     let mut changed = Vec::new();
     for path in candidates(test_plan) {
         let configured = body::get(&config, &path);
-        let may_change_freely = !is_shared || body::mentions(configured, MARKER);
+        let may_change_freely = !is_shared || body::mentions(configured, SAMPLE_MARKER);
         let value = sampler
             .probe(&path)
             .filter(|probe| may_change_freely || probe.suits_singleton())
-            .and_then(|probe| probe.new_value(configured, None, MARKER));
+            .and_then(|probe| probe.new_value(configured, None, SAMPLE_MARKER));
         changed.extend(value.map(|value| (path, value)));
     }
     let has_sample = |row: &str| {
@@ -375,10 +386,10 @@ fn is_waived(test_plan: &TestPlan, path: &str) -> bool {
 /// The selected types whose objects cannot be mistaken for each other, so that several tests may create them at once.
 pub fn shareable_types(planner: &Planner, selection: &Selection) -> BTreeSet<String> {
     let is_shareable = |test_plan: &TestPlan| {
-        let config = with_sampler(test_plan, |sampler| sampler.configuration());
+        let config = test_plan.with_sampler(|sampler| sampler.configuration());
         test_plan.can_delete()
             && !test_plan.is_singleton()
-            && config.is_ok_and(|config| body::mentions(&config, MARKER))
+            && config.is_ok_and(|config| body::mentions(&config, SAMPLE_MARKER))
     };
     let test_plans = selection
         .tests
@@ -388,16 +399,4 @@ pub fn shareable_types(planner: &Planner, selection: &Selection) -> BTreeSet<Str
         .filter(is_shareable)
         .map(|test_plan| test_plan.type_name)
         .collect()
-}
-
-/// Calls `work` with a sampler that gives the same values each time.
-pub fn with_sampler<T>(test_plan: &TestPlan, work: impl FnOnce(&Sampler) -> T) -> T {
-    work(&Sampler {
-        test_plan,
-        adjustments: &Adjustments::default(),
-        suspects: &BTreeSet::new(),
-        marker: MARKER,
-        sink: &format!("https://{MARKER}.invalid"),
-        parents: &BTreeMap::new(),
-    })
 }

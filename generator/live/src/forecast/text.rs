@@ -1,7 +1,7 @@
 //! Prints the arguments that the live test cannot try: as a summary before the run, and as a draft of the overrides.
 
 use super::{Cause, Forecast, Lack};
-use crate::plan::{NEEDS_ALWAYS, NEEDS_SECOND_VALUE, NEEDS_VALUE};
+use crate::plan::{NEEDS_ALWAYS, NEEDS_FREE_VALUE, NEEDS_SECOND_VALUE, NEEDS_VALUE};
 use gen_lower::report::one_line;
 use gen_model::model::{Attribute, Kind};
 use std::collections::BTreeSet;
@@ -117,6 +117,7 @@ impl Cause {
             | Lack::Fixture { reason, .. }
             | Lack::Existing { reason, .. } => reason,
             Lack::Value => NEEDS_VALUE,
+            Lack::FreeValue => NEEDS_FREE_VALUE,
             Lack::Always => NEEDS_ALWAYS,
             Lack::SecondValue => NEEDS_SECOND_VALUE,
             Lack::Variant => {
@@ -142,7 +143,7 @@ impl Cause {
             Lack::TypedTarget { kind, .. } => {
                 &format!("typed_by: {kind}, targets: {{VALUE: RESOURCE}}")
             }
-            Lack::Value | Lack::SecondValue | Lack::Scope(_) => self.values,
+            Lack::Value | Lack::FreeValue | Lack::SecondValue | Lack::Scope(_) => self.values,
             Lack::Always => "always: true",
             Lack::Variant => SKIP_VARIANT,
             Lack::Removal => "accept: {remove: REASON}",

@@ -11,7 +11,7 @@
 //! | Which values are valid? | `validators`, `constraints` |
 //! | Which arguments refer to other objects? | `references`, `nested`, `pairs`, `namesakes` |
 //! | Which reference satisfies an `exactly_one` or `at_least_one`? | `alternatives` |
-//! | Could a made-up value affect somebody else's object? | `risk`, `ids`, `scopes` |
+//! | Could a made-up value affect somebody else's object? | `risk`, `ids`, `scopes`, `possible_keys` |
 //! | Which values may have made an object undeletable? | `suspects` |
 //! | Which operations may the run send? | `permitted` |
 
@@ -27,6 +27,7 @@ mod nested;
 mod pairs;
 mod permitted;
 mod planner;
+mod possible_keys;
 mod probes;
 mod references;
 mod risk;
@@ -41,6 +42,7 @@ pub use memo::Memo;
 pub use names::{STYLES, TOKEN_LENGTH, name_attribute, random_letters, renamed};
 pub(crate) use permitted::{Listed, Permitted};
 pub use planner::{Learned, Planner};
+pub use possible_keys::{NEEDS_FREE_VALUE, SAMPLE_MARKER};
 pub use probes::{
     Class, DEEPEST, NEEDS_ALWAYS, NEEDS_SECOND_VALUE, NEEDS_VALUE, Probe, candidates, unsorted,
 };

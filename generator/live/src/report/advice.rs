@@ -3,9 +3,7 @@
 use super::ResourceReport;
 use super::resource::Writer;
 use crate::body;
-use crate::forecast::{
-    SKIP_VARIANT, is_other_variant, rule_line, type_pattern, values_for, with_sampler,
-};
+use crate::forecast::{SKIP_VARIANT, is_other_variant, rule_line, type_pattern, values_for};
 use crate::outcome::{Cell, Step};
 use crate::plan::{Planner, TestPlan};
 use std::collections::{BTreeMap, BTreeSet};
@@ -99,7 +97,9 @@ impl Writer<'_> {
         };
         let takes_no_second_value =
             test_plan.replaces(&path) && outcome.is_proven(Step::Create, &path);
-        let config = with_sampler(test_plan, |sampler| sampler.configuration()).unwrap_or_default();
+        let config = test_plan
+            .with_sampler(|sampler| sampler.configuration())
+            .unwrap_or_default();
         let keys = if is_other_variant(test_plan, &config, body::root(&path)) {
             SKIP_VARIANT.to_owned()
         } else if open.contains(&Step::Create) && test_plan.needs_always(&path) {

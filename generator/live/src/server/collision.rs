@@ -33,6 +33,10 @@ pub struct PossibleKey {
     choices: Vec<String>,
     /// Whether it is a number or has several choices, and the test has chosen its value.
     is_variable: bool,
+    /// Whether the test makes up the same keyword for it in every run.
+    is_fixed: bool,
+    /// Whether its value must not be sent unless a list shows those of the other objects.
+    needs_list: bool,
     has_default: bool,
     /// Whether the overrides have chosen its value.
     pub is_given: bool,
@@ -67,6 +71,8 @@ impl PossibleKey {
                 choices: crate::plan::choices(one).unwrap_or_default().to_vec(),
                 is_variable: one.sent != Sent::OnUpdate
                     && (has_choices(one) || is_number && !is_choice),
+                is_fixed: false,
+                needs_list: false,
                 has_default: has_default(one),
                 is_common: is_choice || is_number,
             }
@@ -74,12 +80,18 @@ impl PossibleKey {
         keys.collect()
     }
 
-    /// Notes whether the overrides or another object give its value in a create.
-    pub fn note_source(&mut self, test_plan: &TestPlan) {
-        self.is_given = !test_plan.overrides["create"][&self.attribute].is_null();
-        self.is_variable &= !self.is_given
-            && !test_plan.is_reference(&self.attribute)
-            && !test_plan.provided.contains(&self.attribute);
+    /// Notes where each key gets its value in a create: from the overrides, another object, or the test.
+    pub fn note_sources(keys: &mut [Self], test_plan: &TestPlan) {
+        let (fixed, needing_list) = (test_plan.fixed_keywords(), test_plan.keys_that_need_list());
+        for key in keys {
+            let name = &key.attribute;
+            key.is_given = !test_plan.overrides["create"][name].is_null();
+            key.is_variable &= !key.is_given
+                && !test_plan.is_reference(name)
+                && !test_plan.provided.contains(name);
+            key.is_fixed = fixed.contains(name);
+            key.needs_list = needing_list.contains(name);
+        }
     }
 
     /// Whether a server may go by its value although the object has a unique name.
@@ -129,7 +141,7 @@ impl Collision {
     fn new(problem: &str, keys: &[KeyValue]) -> Self {
         let attributes = Vec::from_iter(keys.iter().map(|(key, _)| key.attribute.clone()));
         let message = format!(
-            "{problem} `{}`, and the request may overwrite that object; give a value that is unique to the run in the `--overrides` file",
+            "{problem} `{}`, and the request may overwrite that object; give a value that no other object has in the `--overrides` file",
             attributes.join("` and `")
         );
         Self {
@@ -181,10 +193,12 @@ impl<'a> Create<'a> {
                 true => self.unverified_key(),
                 false => suspects.next(),
             };
-            return refuse(
-                "no list shows whether an existing object has the same",
-                suspect,
-            );
+            let problem = "no list shows whether an existing object has the same";
+            // Another made-up value would be as unverified.
+            return refuse(problem, suspect).map_err(|collision| Collision {
+                attributes: Vec::new(),
+                ..collision
+            });
         }
         refuse(TAKEN, suspects.clone().find(|one| self.is_taken(one)))?;
         self.check_unique_values()?;
@@ -212,7 +226,8 @@ impl<'a> Create<'a> {
         let theirs = self.theirs();
         let is_suspect = |(key, value): &KeyValue| {
             let may_be_key = match self.has_unique_name {
-                true => key.is_variable,
+                true if key.is_variable => true,
+                true => key.is_fixed && self.has_assigned_id,
                 // One listed object is too little evidence of uniqueness to refuse a value that the user chose.
                 false => theirs.len() > 1 || !key.is_given,
             };
@@ -281,13 +296,12 @@ impl<'a> Create<'a> {
         Some((key, &Json::Null))
     }
 
-    /// A required value that the test has chosen for a documented upsert.
+    /// A made-up value that the server may go by, in a collection without a list.
     fn unverified_key(&self) -> Option<KeyValue<'a>> {
-        let is_unverified = |(key, _): &KeyValue| key.is_required && key.is_variable;
-        let mut values = self.values().into_iter();
-        values
-            .find(is_unverified)
-            .filter(|_| self.may_upsert && self.has_assigned_id)
+        if !self.has_assigned_id {
+            return None;
+        }
+        self.values().into_iter().find(|(key, _)| key.needs_list)
     }
 
     fn values(&self) -> Vec<KeyValue<'a>> {

@@ -52,6 +52,7 @@ mod switches;
 mod upserts;
 mod vacancy;
 
+pub use collision::PossibleKey;
 pub use exchange::{Exchange, decoded};
 pub use form::query_of;
 pub use history::deletion_mark;
