@@ -20,6 +20,7 @@ mod requests;
 mod schemas;
 mod seams;
 mod secrets;
+mod selectors;
 mod switches;
 mod wire_forms;
 

@@ -6,8 +6,10 @@ use crate::infer::evidence::fields::{self, Input, Names};
 use crate::infer::{Form, json_pointer};
 use crate::lower::context::Subject;
 use crate::lower::decided::{self, OperationKey};
-use crate::mapping::{OperationMapping, ResourceMapping};
-use crate::model::Fact;
+use crate::lower::overrides::renaming;
+use crate::mapping::{AttributeMapping, OperationMapping, ResourceMapping};
+use crate::model::{Fact, import_names};
+use crate::naming;
 use crate::openapi::{Location, Operation, Parameter, Written};
 
 /// Selects one operation's entry in the mapping, with the fact that is set if `infer::evidence` chose that operation.
@@ -46,7 +48,10 @@ pub fn item(subject: Subject<'_>, create: &Operation) -> Option<Operation> {
     // A placeholder segment, so that no key is named after the verb before it, such as `getPet`.
     addressed.path = format!("{}/-", item.path.trim_end_matches('/'));
     let keys = &address.parameters[address.parameters.len() - address.keys..];
-    for key in &super::repeated_object::identifying(subject, create, item, keys) {
+    let mut keys = super::repeated_object::identifying(subject, create, item, keys);
+    keys.retain(|key| !is_overruled(subject, item, key));
+    keys.first()?;
+    for key in &keys {
         let input = find(subject, item, key)?;
         if is_mapped(subject, step, &input) || key.contains(['{', '}', '/', '#']) {
             return None;
@@ -57,6 +62,42 @@ pub fn item(subject: Subject<'_>, create: &Operation) -> Option<Operation> {
             .insert(0, parameter(subject, item, &input, key));
     }
     Some(addressed)
+}
+
+/// Whether `key` is optional, and the mapping selects the object in another way: its import ID has a query parameter
+/// that `parameters` lists, and not the key. Servers refuse a read with two selectors.
+///
+/// | `GET /bucket?id&alias` with `parameters: [alias]` | Sends |
+/// | --- | --- |
+/// | No import ID, or `{id}/{alias}` | `id` and `alias` |
+/// | `{alias}` | `alias` |
+/// | `{bucket_id}/{alias}` with `bucket_id: {from: id, to: bucketId}`, which makes `id` the parent's | `alias` |
+fn is_overruled(subject: Subject<'_>, item: &Operation, key: &str) -> bool {
+    let (Some(entry), Some(input)) = (subject.entry, find(subject, item, key)) else {
+        return false;
+    };
+    let imported = match entry.state.import.first() {
+        Some(format) => import_names(format).unwrap_or_default(),
+        None => Vec::from_iter(entry.state.identity.iter().map(String::as_str)),
+    };
+    let is_imported = |property: &str| {
+        naming::property(property)
+            .is_ok_and(|name| imported.contains(&renaming::renamed(Some(entry), &name)))
+    };
+    let is_selector = |one: &Parameter| {
+        decided::query_parameter(subject.context.mapping, Some(entry), None, &one.name)
+            && is_imported(&one.name)
+    };
+    let reads_key = |(name, keys): (&String, &AttributeMapping)| {
+        let Some(at) = imported.iter().position(|one| one == name) else {
+            return false;
+        };
+        let is_parent = keys.to.is_some() && at + 1 < imported.len();
+        keys.from.as_deref() == Some(key) && !is_parent
+    };
+    let has_key =
+        is_imported(key) || is_imported(&input.name) || entry.attributes.iter().any(reads_key);
+    !input.is_required && !has_key && item.parameters_in(Location::Query).any(is_selector)
 }
 
 /// The input of `operation` for `key`; a required one first.

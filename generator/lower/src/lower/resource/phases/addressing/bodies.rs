@@ -4,10 +4,12 @@ use super::Addressing;
 use crate::infer::evidence::fields::{self, Names};
 use crate::infer::{self, json_pointer};
 use crate::lower::body::template;
+use crate::lower::decided::{self, OperationKey};
 use crate::lower::operation::keys;
 use crate::model::{self, AttributeMap, Body, Fact, Resource, Sent};
 use crate::openapi::Operation;
 use serde_json::{Map, Value};
+use tfsdk_conventions::placeholder::{OTHERS, SPREAD};
 
 /// A property of a request body, and the attribute that fills it.
 type Slot = (String, String);
@@ -32,7 +34,12 @@ impl Addressing<'_> {
         if let Some((delete, call)) = crud.delete.zip(operations.delete.as_mut())
             && keys::are_inferred(subject, keys::DELETE)
         {
-            self.in_delete(delete, call, attributes);
+            let entry = subject.step(|entry| &entry.delete);
+            let is_stated = decided::in_operation(entry, &[OperationKey::Body]);
+            match call.body {
+                Body::Full if is_stated => self.in_full_delete(delete, call, attributes),
+                _ => self.in_delete(delete, call, attributes),
+            }
         }
         if let Some((update, call)) = crud.update.zip(operations.update.as_mut())
             && keys::are_inferred(subject, keys::UPDATE)
@@ -72,6 +79,33 @@ impl Addressing<'_> {
         if !slots.is_empty() || !lists.is_empty() {
             call.body = fixed(&slots, lists);
         }
+    }
+
+    /// Keeps the mapping's `body: full`, and adds only the keys that are no arguments, such as an id from the server.
+    fn in_full_delete(
+        &self,
+        delete: &Operation,
+        call: &mut model::Operation,
+        attributes: &AttributeMap,
+    ) {
+        let pointer = json_pointer::normalize(&call.wraps);
+        let is_in_body = |(property, name): &Slot| {
+            let attribute = attributes.get(name).filter(|one| one.sent != Sent::Never);
+            attribute.is_some_and(|one| one.request_property() == *property)
+        };
+        let mut slots = self.at_root(delete, call);
+        if pointer.is_empty() {
+            slots.retain(|slot| !is_in_body(slot));
+        }
+        let mut members = self.in_lists(delete, call);
+        if slots.is_empty() && members.is_empty() {
+            return;
+        }
+        match template::wrapped(&pointer, OTHERS.into()) {
+            Value::Object(envelope) => members.extend(envelope),
+            others => members.extend([(SPREAD.to_owned(), others)]),
+        }
+        call.body = fixed(&slots, members);
     }
 
     /// The keys that a delete takes only as a list, such as `ids`, each as a list of one.
