@@ -2,13 +2,14 @@
 
 use super::*;
 use generator::declared;
+use generator::model::Kind;
 
 const CALLS: &str = "post /specs colour Spec=colour
     post /trees label Tree=label,branch@Tree
-    post /widgets name!,note,code,steps[],spec@Spec,tree@Tree Widget=id,name,note,made,steps[],spec@Spec,tree@Tree
-    get /widgets?note&ticket - *Widget=id,name,note,made,steps[],spec@Spec,tree@Tree
-    get /widgets/{id} - Widget=id,name,note,made,steps[],spec@Spec,tree@Tree
-    patch /widgets/{id} name,note,code,steps[],spec@Spec,tree@Tree Widget=id,name,note,made,steps[],spec@Spec,tree@Tree
+    post /widgets name!,note,code,steps[],roles[],spec@Spec,tree@Tree Widget=id,name,note,made,steps[],roles[],spec@Spec,tree@Tree
+    get /widgets?note&ticket - *Widget=id,name,note,made,steps[],roles[],spec@Spec,tree@Tree
+    get /widgets/{id} - Widget=id,name,note,made,steps[],roles[],spec@Spec,tree@Tree
+    patch /widgets/{id} name,note,code,steps[],roles[],spec@Spec,tree@Tree Widget=id,name,note,made,steps[],roles[],spec@Spec,tree@Tree
     delete /widgets/{id} - -";
 
 /// An attribute that exists, with keys for it. Together they have every key.
@@ -33,6 +34,8 @@ const SAMPLES: &[(&str, &str)] = &[
     ("code", "sensitive: true, kept_by: mask"),
     ("code", "const: fixed, hide: true"),
     ("steps", "order: ignore, own: listed"),
+    ("roles", "order: ignore"),
+    ("roles", "order: keep"),
     ("spec", "block: list, variants: nested"),
     ("tree", "max_depth: 2"),
 ];
@@ -85,6 +88,30 @@ fn each_key_of_an_attribute_has_a_sample() {
         let has_sample = samples.any(|(_, keys)| format!(" {keys}").contains(&written));
         assert!(has_sample, "`{}` has no sample", key.name);
     }
+}
+
+#[test]
+fn max_depth_without_a_recursion_is_an_error() {
+    let entry = mapping(7, "attributes: {spec: {max_depth: 2}}");
+    for stated in [&entry, "rules: [{match: 'widget:spec', max_depth: 2}]"] {
+        assert!(lowered(&document(CALLS), stated).0.is_none(), "{stated}");
+    }
+    let (model, messages) = lowered(&document(CALLS), "rules: [{match: 'widget:*', max_depth: 2}]");
+    assert!(model.is_some(), "{messages:?}");
+}
+
+#[test]
+fn a_lock_keeps_the_set_that_a_rule_with_order_used_to_leave() {
+    let rule = "rules: [{match: '*:roles', order: ignore}]";
+    let mut locked = regenerated(None, &document(CALLS), rule);
+    let widget = locked.resources.get_mut("acme_widget").unwrap();
+    let roles = widget.attributes.get_mut("roles").unwrap();
+    assert_eq!(roles.kind, Kind::List(Box::new(Kind::String)));
+    roles.kind = Kind::Set(Box::new(Kind::String));
+
+    let model = regenerated(Some(&locked), &document(CALLS), rule);
+    let roles = &model.resources["acme_widget"].attributes["roles"];
+    assert_eq!(roles.kind, Kind::Set(Box::new(Kind::String)));
 }
 
 #[test]

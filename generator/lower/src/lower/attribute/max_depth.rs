@@ -5,6 +5,23 @@ use super::scope::Scope;
 use crate::diagnostic::{Code, Diagnostic, Sink};
 use crate::mapping::ResourceMapping;
 use crate::model::AttributeMap;
+use std::cell::RefCell;
+use std::collections::BTreeSet;
+
+/// The addresses at which a schema has recurred under a `max_depth`.
+#[derive(Debug, Default, PartialEq)]
+pub struct Recursions(RefCell<BTreeSet<String>>);
+
+impl Recursions {
+    pub fn record(&self, address: String) {
+        self.0.borrow_mut().insert(address);
+    }
+
+    /// Whether one is at or below `address`.
+    pub fn any_within(&self, address: &str) -> bool {
+        self.0.borrow().iter().any(|one| is_within(one, address))
+    }
+}
 
 pub fn report(
     scope: &Scope,
@@ -13,11 +30,10 @@ pub fn report(
     mapping: Option<&ResourceMapping>,
     sink: &mut Sink,
 ) {
-    let met = scope.overrides.recursions.borrow();
     for (address, entry) in mapping.iter().flat_map(|entry| &entry.attributes) {
-        let inside = |place: &String| is_within(place, address);
+        let is_recursive = scope.overrides.recursions.any_within(address);
         // `overrides` reports unknown attribute names.
-        if entry.max_depth.is_none() || met.iter().any(inside) || attributes.find(address).is_none()
+        if entry.max_depth.is_none() || is_recursive || attributes.find(address).is_none()
         {
             continue;
         }

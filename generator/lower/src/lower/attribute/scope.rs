@@ -257,7 +257,7 @@ impl Scope {
                 "" => address.to_owned(),
                 name => format!("{}{name}", self.address),
             };
-            self.overrides.recursions.borrow_mut().insert(place);
+            self.overrides.recursions.record(place);
         }
         !self.unrolled.is_some_and(more)
     }

@@ -1,12 +1,13 @@
 //! The mapping's settings that must be known before attributes exist.
 
 use super::corrections::Corrections;
+use super::max_depth::Recursions;
 use super::relocated::Path;
 use crate::lower::decided;
 use crate::mapping::{AttributeMapping, Variants};
 use crate::model::Presence;
-use std::cell::RefCell;
 use std::collections::{BTreeMap, BTreeSet};
+use std::rc::Rc;
 
 /// The settings of one type, keyed by attribute address.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -24,7 +25,7 @@ pub struct TreeOverrides {
     /// Attributes with an `order` of their own.
     pub ordered: Vec<String>,
     /// The addresses at which a schema recurred under a `max_depth`.
-    pub recursions: RefCell<BTreeSet<String>>,
+    pub recursions: Rc<Recursions>,
     /// Attributes whose lines leave the conventions on.
     pub keeps_inferred: BTreeSet<String>,
     /// Attributes that the mapping makes arguments, although they are not `named`.

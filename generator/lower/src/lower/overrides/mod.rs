@@ -22,7 +22,7 @@ mod keyed_map;
 pub mod layout;
 pub mod ownership;
 pub mod renaming;
-mod retype;
+pub mod retype;
 pub mod rules;
 pub mod secrets;
 pub mod settings;

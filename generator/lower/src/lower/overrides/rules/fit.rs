@@ -21,6 +21,8 @@ pub struct Target {
     pub around: Around,
     /// Whether `rename`, `own` and `version` reach the passes that need them.
     pub is_followed: bool,
+    /// Whether a `max_depth` has met a recursion in it.
+    pub is_recursive: bool,
 }
 
 /// Whether the rule names one attribute of one type, as an entry does. It then has no others to skip.
@@ -78,9 +80,8 @@ impl Fit<'_> {
             Key::From => self.converts(Direction::FromResponse) && self.has_properties(),
             Key::To => self.converts(Direction::ToRequest) && self.has_properties(),
             Key::RenameFrom => self.has_properties(),
-            Key::Variants | Key::MaxDepth => {
-                attribute.kind.object().is_some() && owner != Owner::Call
-            }
+            Key::Variants => attribute.kind.object().is_some() && owner != Owner::Call,
+            Key::MaxDepth => target.is_recursive,
             Key::Rename => target.is_followed || owner == Owner::DataSource,
             Key::Version => is_tracked && self.outcome.is_some_and(|one| one.write_only),
             Key::Block => target.is_followed && can_be_block(attribute, self.settings.block),
@@ -258,7 +259,7 @@ fn takes_clear(rule: &AttributeMapping, attribute: &Attribute) -> bool {
     ) && (has_empty || rule.clear != Some(Clear::Empty))
 }
 
-fn takes_order(rule: &AttributeMapping, attribute: &Attribute) -> bool {
+pub fn takes_order(rule: &AttributeMapping, attribute: &Attribute) -> bool {
     let kind = &attribute.kind;
     matches!(kind, Kind::List(_) | Kind::Set(_))
         && match &rule.order {

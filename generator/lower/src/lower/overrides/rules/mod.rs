@@ -18,6 +18,7 @@ use super::retype::Around;
 use super::{Entries, constraints, entry, secrets};
 use crate::diagnostic::{Code, Diagnostic, Sink, nearest};
 use crate::lower::attribute::address;
+use crate::lower::attribute::max_depth::Recursions;
 use crate::lower::field::per_body::Shapes;
 use crate::mapping::{AttributeMapping, Mapping, ResourceMapping, Rule, combine};
 use crate::model::{Attribute, AttributeMap, Kind, Provider, Reason};
@@ -140,6 +141,7 @@ impl<'a> Rules<'a> {
             is_followed: false,
             skipped: RefCell::default(),
             unshaped: RefCell::default(),
+            recursions: Rc::default(),
         }
     }
 
@@ -242,6 +244,8 @@ pub struct Settings<'a> {
     skipped: RefCell<BTreeSet<String>>,
     /// The attributes without the keys that change their shape, if [`Settings::correct`] has found such a key.
     pub unshaped: RefCell<Option<AttributeMap>>,
+    /// Shared with the scope that [`Settings::reshape`] returns.
+    recursions: Rc<Recursions>,
 }
 
 impl Settings<'_> {
@@ -414,6 +418,7 @@ impl Settings<'_> {
             owner: self.owner,
             around,
             is_followed: self.is_followed,
+            is_recursive: self.recursions.any_within(address),
         };
         let layers = |outcome: Option<&Attribute>| -> Vec<(&Rule, Vec<&str>)> {
             let all = matching.iter().map(|one| {

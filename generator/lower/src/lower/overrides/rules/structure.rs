@@ -1,7 +1,7 @@
-//! Applies the keys of rules that act before attributes exist (`from`, `to`, `read`, `variants`, `max_depth`), add an
-//! attribute (`extra`), or concern the whole resource (`rename`, `own`, `version`).
+//! Applies the keys of rules that act before attributes exist (`from`, `to`, `read`, `variants`, `max_depth`, `order`),
+//! add an attribute (`extra`), or concern the whole resource (`rename`, `own`, `version`).
 
-use super::{Entries, Owner, Reach, Settings, condition};
+use super::{Entries, Owner, Reach, Settings, condition, fit};
 use crate::diagnostic::Sink;
 use crate::lower::attribute::address;
 use crate::lower::attribute::scope::Scope;
@@ -9,7 +9,8 @@ use crate::lower::attribute::tree::AttributeTree;
 use crate::lower::attribute::tree_overrides::TreeOverrides;
 use crate::lower::field::per_body::Shapes;
 use crate::mapping::{AttributeMapping, ResourceMapping, combine};
-use crate::model::AttributeMap;
+use crate::model::{AttributeMap, Kind};
+use std::rc::Rc;
 
 fn shapes_the_tree(entry: &AttributeMapping) -> bool {
     let is_moved = entry.from.is_some() || entry.to.is_some();
@@ -34,17 +35,19 @@ fn concerns_the_arguments(entry: &AttributeMapping) -> bool {
 }
 
 impl Settings<'_> {
-    /// Returns `scope` with the rules' `from`, `to`, `read`, `variants` and `max_depth`. To match their patterns, the
-    /// attributes are first lowered without these keys.
+    /// Returns `scope` with the rules' `from`, `to`, `read`, `variants`, `max_depth` and `order`. To match their patterns,
+    /// the attributes are first lowered without these keys.
     pub fn reshape(&self, shapes: &Shapes, mut scope: Scope) -> Scope {
         let rules = self.rules.iter().map(|one| one.rule);
-        let rules: Vec<_> = rules.filter(|one| shapes_the_tree(&one.settings)).collect();
+        let rules = rules.filter(|one| shapes_the_tree(&one.settings) || one.settings.order.is_some());
+        let rules = Vec::from_iter(rules);
         if rules.is_empty() {
             return scope;
         }
         let plain = AttributeTree::lower(self.api, shapes, scope.clone(), "", &mut Sink::default());
         let known = address::all(&plain.attributes);
         let mut overrides = TreeOverrides::clone(&scope.overrides);
+        overrides.recursions = Rc::clone(&self.recursions);
         for rule in rules {
             let matched = known.iter().filter(|one| rule.matches_attribute(one));
             let matched = matched.filter(|one| {
@@ -52,7 +55,17 @@ impl Settings<'_> {
             });
             let new = rule.literal_addresses().filter(|one| !known.contains(one));
             for address in matched.chain(new) {
-                overrides.add(address, &rule.settings);
+                if shapes_the_tree(&rule.settings) {
+                    overrides.add(address, &rule.settings);
+                }
+                // Only for a set does `order` decide the type.
+                if let Some(set) = plain.attributes.find(address)
+                    && matches!(set.kind, Kind::Set(_))
+                    && rule.settings.order.is_some()
+                    && fit::takes_order(&rule.settings, set)
+                {
+                    overrides.ordered.push(address.clone());
+                }
             }
         }
         for (address, entry) in self.entry.iter().flat_map(|entry| &entry.attributes) {

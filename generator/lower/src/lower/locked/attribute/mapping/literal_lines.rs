@@ -1,6 +1,6 @@
-//! Keeps the meaning that an unchanged `from` or `undocumented` had when the lock was written.
+//! Keeps the meaning that an unchanged `from`, `undocumented` or `order` had when the lock was written.
 //!
-//! Up to release 0.1.5, such a line was taken literally: it described the whole attribute by the properties that it
+//! Up to release 0.1.5, a `from` or `undocumented` was taken literally: it described the whole attribute by the properties that it
 //! names. Later releases edit the inferred attribute instead. The lock shows which meaning its users have, and
 //! `--update` offers the other.
 //!
@@ -10,11 +10,15 @@
 //! literal meaning    `size` is computed from `actual_size`
 //! edited meaning     `size` is an argument that is read back from `actual_size`
 //! ```
+//!
+//! Before 0.2.0, `order` in a rule left an inferred set a set. It now gives a list, as in an entry.
 
 use crate::compare::equivalence;
 use crate::lower::locked::body::{is_sent, request_pointer};
+use crate::lower::overrides::retype;
 use crate::lower::overrides::settings::make_computed;
-use crate::model::{Attribute, AttributeMap, Attributes, Fact, Presence, Resource};
+use crate::mapping::{Container, Typed};
+use crate::model::{Attribute, AttributeMap, Attributes, Fact, Kind, Presence, Resource};
 
 /// Like [`keep`], and also corrects each request's `always`, the attributes that it sends although they are unchanged.
 /// If such an argument has become computed, the locked attribute that sends the same property takes its place.
@@ -74,6 +78,12 @@ fn with_literal_meaning(locked: &Attribute, inferred: &Attribute) -> Option<Attr
         return None;
     }
     let mut literal = inferred.clone();
+    if let Kind::List(element) = &inferred.kind
+        && was_ordered_set(locked, inferred)
+    {
+        literal.kind = Kind::Set(element.clone());
+        return Some(literal);
+    }
     if was_computed_by_from(locked, inferred) {
         make_computed(&mut literal);
         (literal.plan, literal.sent, literal.reset) = (locked.plan, locked.sent, None);
@@ -108,4 +118,13 @@ fn was_read_where_sent(locked: &Attribute, inferred: &Attribute) -> bool {
         && locked.sent_at.is_empty()
         && locked.wire != inferred.wire
         && request_pointer(locked) == request_pointer(inferred)
+}
+
+/// Whether the lock has a set under an unchanged `order`, and the elements still allow one.
+fn was_ordered_set(locked: &Attribute, inferred: &Attribute) -> bool {
+    inferred.has_mapped("order")
+        && !inferred.has_mapped("type")
+        && matches!(locked.kind, Kind::Set(_))
+        && locked.equality == inferred.equality
+        && retype::fits(inferred, Typed::Many(Container::Set, None))
 }
