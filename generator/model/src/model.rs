@@ -103,7 +103,7 @@ pub use extensions::{
 };
 #[doc(hidden)]
 pub use facts::data;
-pub use facts::{Fact, Topic};
+pub use facts::{Fact, MappedKey, Topic};
 pub use format::{FORMAT_KEY, FORMAT_VERSION};
 pub use identity::{OnConflict, Told};
 pub use keyed_map::KeyedMap;

@@ -2,6 +2,7 @@
 
 use super::request::Layout;
 use super::{elements, places, readiness, steps};
+use crate::mapping::keys::AttributeKey;
 use crate::mapping::{Mapping, ResourceMapping};
 use crate::model::{
     Attribute, AttributeMap, Fact, Kind, LifeStep, Operation, Resource, Returned, Sign, Then, Told,
@@ -189,7 +190,7 @@ fn of_attributes(
 
 /// A `from` may also give a property of requests and responses another attribute.
 fn has_from(attribute: &Attribute) -> bool {
-    attribute.is(Fact::MappedFrom) || attribute.has_mapped("from")
+    attribute.is(Fact::MappedFrom) || attribute.has_mapped(AttributeKey::From)
 }
 
 fn is_placed(attribute: &Attribute) -> bool {

@@ -5,6 +5,7 @@
 
 use super::request::Layout;
 use super::{places, steps};
+use crate::mapping::keys::{AttributeKey, BlockKey, SettingsKey};
 use crate::mapping::{Etag, Mapping, ResourceMapping};
 use crate::model::{Attribute, Body, Fact, Operation, Resource, Told};
 use openapi_mock::description::{Claim, Departure, Scope};
@@ -53,15 +54,19 @@ fn of_attribute(resource: &Resource, name: &str, attribute: &Attribute) -> Vec<D
         all.push(departure(&key, Scope::Responses));
         all.extend(places().map(|(operation, at)| departure(&key, Scope::Value { operation, at })));
     }
-    for key in ["optional", "clear", "default"] {
+    for key in [
+        SettingsKey::Optional,
+        SettingsKey::Clear,
+        SettingsKey::Default,
+    ] {
         if !anywhere(attribute, &|one| one.has_mapped(key)) {
             continue;
         }
         all.extend(
-            places().map(|(operation, at)| departure(key, Scope::Absence { operation, at })),
+            places().map(|(operation, at)| departure(key.name(), Scope::Absence { operation, at })),
         );
-        if key != "optional" {
-            all.push(departure(key, in_steps(&["remove"])));
+        if key != SettingsKey::Optional {
+            all.push(departure(key.name(), in_steps(&["remove"])));
         }
     }
     all
@@ -73,7 +78,8 @@ fn anywhere(attribute: &Attribute, test: &impl Fn(&Attribute) -> bool) -> bool {
 
 fn has_corrected_schema(attribute: &Attribute) -> bool {
     let facts = [Fact::MappedSchema, Fact::MappedReference, Fact::MappedNull];
-    facts.into_iter().any(|fact| attribute.is(fact)) || attribute.has_mapped("undocumented")
+    facts.into_iter().any(|fact| attribute.is(fact))
+        || attribute.has_mapped(AttributeKey::Undocumented)
 }
 
 /// Where the request of `operation` may have an attribute.

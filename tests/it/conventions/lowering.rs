@@ -59,7 +59,7 @@ fn asks_the_mapping(text: &str) -> bool {
         ".mapped_keys(",
         ".has_mapped(",
         ".is_mapped()",
-        ".is_sensitivity_mapped(",
+        ".has_any_mapped(",
         "Attribute::is_mapped",
     ];
     const KEYS: [&str; 8] = [

@@ -96,7 +96,10 @@ fn max_depth_without_a_recursion_is_an_error() {
     for stated in [&entry, "rules: [{match: 'widget:spec', max_depth: 2}]"] {
         assert!(lowered(&document(CALLS), stated).0.is_none(), "{stated}");
     }
-    let (model, messages) = lowered(&document(CALLS), "rules: [{match: 'widget:*', max_depth: 2}]");
+    let (model, messages) = lowered(
+        &document(CALLS),
+        "rules: [{match: 'widget:*', max_depth: 2}]",
+    );
     assert!(model.is_some(), "{messages:?}");
 }
 

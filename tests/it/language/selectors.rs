@@ -13,8 +13,7 @@ const CALLS: &str = "post /AddAlias bucketId!,alias! Bucket=id,created
 
 const ALIAS: &str =
     "create: POST /AddAlias, read: GET /GetBucket, delete: {call: POST /RemoveAlias, body: full}";
-const WIDGET_CALLS: &str =
-    "create: POST /CreateWidget, read: GET /GetWidget, delete: {call: POST /DeleteWidget, body: full}";
+const WIDGET_CALLS: &str = "create: POST /CreateWidget, read: GET /GetWidget, delete: {call: POST /DeleteWidget, body: full}";
 
 fn operations(entry: &str) -> Operations {
     let mut model = regenerated(None, &document(CALLS), &mapping(7, entry));
@@ -22,7 +21,11 @@ fn operations(entry: &str) -> Operations {
 }
 
 fn query_of_read(operations: &Operations) -> Vec<&String> {
-    operations.read.iter().flat_map(|read| read.query.keys()).collect()
+    operations
+        .read
+        .iter()
+        .flat_map(|read| read.query.keys())
+        .collect()
 }
 
 #[test]
@@ -61,7 +64,8 @@ async fn a_delete_with_a_full_body_also_sends_the_id_from_the_server() {
         _ => None,
     };
     let mut api = serving(&document(CALLS), &mapping(7, WIDGET_CALLS), respond).await;
-    api.converges(&json!({"name": "one", "note": "first"})).await;
+    api.converges(&json!({"name": "one", "note": "first"}))
+        .await;
     api.core.destroy(WIDGET).await.unwrap();
     assert!(api.first().is_null());
 }

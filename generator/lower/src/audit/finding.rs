@@ -1,5 +1,7 @@
 //! One contradiction between a resource and the document, and the mapping settings that might end it.
 
+use crate::mapping::keys::{AttributeKey, BlockKey, ResourceKey, SettingsKey};
+use crate::model::MappedKey;
 use crate::source::Position;
 use tfsdk_conventions::suggestion::Value;
 
@@ -182,30 +184,36 @@ pub enum Repair {
 }
 
 impl Repair {
-    pub fn entry(key: &str, value: impl Into<Value>) -> Self {
-        Self::Entry(vec![(key.to_owned(), value.into())])
+    pub fn entry(key: ResourceKey, value: impl Into<Value>) -> Self {
+        Self::Entry(vec![(key.name().to_owned(), value.into())])
     }
 
-    pub fn rule(addresses: &[&str], key: &'static str, value: impl Into<Value>) -> Self {
+    pub fn rule(addresses: &[&str], key: impl MappedKey, value: impl Into<Value>) -> Self {
         let pattern = match addresses {
             [only] => (*only).to_owned(),
             several => format!("{{{}}}", several.join(",")),
         };
-        let settings = vec![(key, value.into())];
+        let settings = vec![(key.spelling(), value.into())];
         Self::Rule { pattern, settings }
     }
 
     /// Sets a key in the entry of one attribute, which wins over any rule.
-    pub fn attribute(address: &str, key: &str, value: impl Into<Value>) -> Self {
-        let settings = Value::object([(key, value.into())]);
-        Self::entry("attributes", Value::object([(address, settings)]))
+    pub fn attribute(address: &str, key: impl MappedKey, value: impl Into<Value>) -> Self {
+        let settings = Value::object([(key.spelling(), value.into())]);
+        Self::entry(
+            ResourceKey::Attributes,
+            Value::object([(address, settings)]),
+        )
     }
 
     /// Makes a read-only attribute a required argument.
     pub fn configured(address: &str) -> Self {
         Self::Rule {
             pattern: address.to_owned(),
-            settings: vec![("required", true.into()), ("undocumented", true.into())],
+            settings: vec![
+                (SettingsKey::Required.name(), true.into()),
+                (AttributeKey::Undocumented.name(), true.into()),
+            ],
         }
     }
 }

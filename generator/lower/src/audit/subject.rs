@@ -3,6 +3,7 @@
 use crate::fit::Role;
 use crate::fit::body::{Body, is_sent, request_location};
 use crate::fit::index::Index;
+use crate::mapping::keys::BlockKey;
 use crate::model::{self, Attribute, AttributeMap, Presence, Provider, Resource};
 use crate::openapi::{Api, MediaType, Operation};
 use crate::source::{Pointer, Position, Tree};
@@ -56,14 +57,7 @@ pub struct Step<'a> {
 impl Step<'_> {
     /// Its key in a mapping entry.
     pub fn key(self) -> &'static str {
-        match self.role {
-            Role::Create => "create",
-            Role::Read => "read",
-            Role::Update => "update",
-            Role::Delete => "delete",
-            Role::Then => "then",
-            Role::Find => "find",
-        }
+        self.role.key().name()
     }
 
     pub fn request(self, api: &Api) -> Body {

@@ -11,6 +11,7 @@ mod members;
 pub mod paths;
 pub mod requirements;
 
+use crate::mapping::keys::ResourceKey;
 use crate::model::{AttributeMap, Literal, Sent};
 use crate::openapi::Api;
 use body::Body;
@@ -24,6 +25,20 @@ pub enum Role {
     Delete,
     Then,
     Find,
+}
+
+impl Role {
+    /// The key of a resource's entry that states such an operation.
+    pub fn key(self) -> ResourceKey {
+        match self {
+            Self::Create => ResourceKey::Create,
+            Self::Read => ResourceKey::Read,
+            Self::Update => ResourceKey::Update,
+            Self::Delete => ResourceKey::Delete,
+            Self::Then => ResourceKey::Then,
+            Self::Find => ResourceKey::Find,
+        }
+    }
 }
 
 #[derive(Clone, Debug, PartialEq)]

@@ -11,12 +11,12 @@
 //!
 //! Code that applies or validates a key reads the entry itself, and `locked` compares the reasons of two models.
 
-use crate::mapping::keys::{ATTRIBUTE, Trait};
+use crate::mapping::keys::{ATTRIBUTE, AttributeKey, SettingsKey, Trait};
 use crate::mapping::{AttributeMapping, Id, Mapping, OperationMapping, ResourceMapping, Step};
-use crate::model::{Attribute, Body, Fact, Presence};
+use crate::model::{Attribute, Body, Fact, MappedKey, Presence};
 use crate::naming::fold;
 use crate::source::Tree;
-use tfsdk_conventions::{is_listed, placeholder};
+use tfsdk_conventions::placeholder;
 
 /// A key of a type's entry.
 #[derive(Clone, Copy)]
@@ -66,8 +66,11 @@ pub fn in_entry(entry: Option<&ResourceMapping>, keys: &[EntryKey]) -> bool {
     })
 }
 
-fn value<'a>(keys: &'a AttributeMapping, key: &str) -> Option<&'a Tree> {
-    let (_, value) = keys.written.iter().find(|(name, _)| &**name == key)?;
+fn value(keys: &AttributeMapping, key: impl MappedKey) -> Option<&Tree> {
+    let (_, value) = keys
+        .written
+        .iter()
+        .find(|(name, _)| &**name == key.spelling())?;
     Some(value)
 }
 
@@ -84,7 +87,7 @@ pub fn keeps_inferred(keys: &AttributeMapping) -> bool {
 
 /// Whether it spells out that default, as `inferred: keep`.
 pub fn states_keep(keys: &AttributeMapping) -> bool {
-    value(keys, "inferred").and_then(Tree::as_str) == Some("keep")
+    value(keys, AttributeKey::Inferred).and_then(Tree::as_str) == Some("keep")
 }
 
 /// Whether its keys only make sense for a value that requests have.
@@ -98,7 +101,7 @@ pub fn is_argument(keys: &AttributeMapping) -> bool {
 /// Whether it decides where, whether or as which type the attribute is read.
 pub fn reading(keys: &AttributeMapping) -> bool {
     keys.written.is_empty()
-        || value(keys, "ignore") == Some(&Tree::Boolean(false))
+        || value(keys, SettingsKey::Ignore) == Some(&Tree::Boolean(false))
         || has_key_with(keys, Trait::Reads)
 }
 
@@ -269,23 +272,38 @@ pub enum Aspect {
 
 /// Whether the attribute's entry or a rule has decided `aspect`.
 pub fn on_attribute(attribute: &Attribute, aspect: Aspect) -> bool {
-    let keys = match aspect {
+    let keys: &[&dyn MappedKey] = match aspect {
         Aspect::Any => return attribute.is_mapped(),
-        Aspect::Description => "description",
-        Aspect::Example => "example",
-        Aspect::Existence => "undocumented",
-        Aspect::Values => "equal from type validate",
-        Aspect::Reading => "own read",
-        Aspect::Stability => "stable volatile",
-        Aspect::Replacement => "replace",
-        Aspect::Sensitivity => "sensitive",
-        Aspect::Type => "type",
-        Aspect::Unconfigured => "clear computed default optional own read stable volatile",
+        Aspect::Description => &[&SettingsKey::Description],
+        Aspect::Example => &[&SettingsKey::Example],
+        Aspect::Existence => &[&AttributeKey::Undocumented],
+        Aspect::Values => &[
+            &SettingsKey::Equal,
+            &AttributeKey::From,
+            &SettingsKey::Type,
+            &SettingsKey::Validate,
+        ],
+        Aspect::Reading => &[&AttributeKey::Own, &SettingsKey::Read],
+        Aspect::Stability => &[&SettingsKey::Stable, &SettingsKey::Volatile],
+        Aspect::Replacement => &[&SettingsKey::Replace],
+        Aspect::Sensitivity => &[&SettingsKey::Sensitive],
+        Aspect::Type => &[&SettingsKey::Type],
+        Aspect::Unconfigured => &[
+            &SettingsKey::Clear,
+            &SettingsKey::Computed,
+            &SettingsKey::Default,
+            &SettingsKey::Optional,
+            &AttributeKey::Own,
+            &SettingsKey::Read,
+            &SettingsKey::Stable,
+            &SettingsKey::Volatile,
+        ],
         Aspect::UnconfiguredSetting => {
-            "block clear computed default equal optional own read stable volatile"
+            return on_attribute(attribute, Aspect::Unconfigured)
+                || attribute.has_any_mapped(&[&AttributeKey::Block, &SettingsKey::Equal]);
         }
     };
-    attribute.mapped_keys().any(|key| is_listed(key, keys))
+    attribute.has_any_mapped(keys)
 }
 
 /// Like [`on_attribute`], but any entry or rule counts that undoes conventions.
@@ -294,14 +312,12 @@ pub fn by_mention(attribute: &Attribute, aspect: Aspect) -> bool {
 }
 
 /// Whether its entry or a rule has the key.
-pub fn has_key(attribute: &Attribute, key: &str) -> bool {
+pub fn has_key(attribute: &Attribute, key: impl MappedKey) -> bool {
     attribute.has_mapped(key)
 }
 
 /// Whether its entry or a rule has `inferred: undo` or `ignore: false`.
 pub fn is_undone(attribute: &Attribute) -> bool {
     !attribute.is(Fact::KeepsInferred)
-        && attribute
-            .mapped_keys()
-            .any(|key| is_listed(key, "ignore inferred"))
+        && attribute.has_any_mapped(&[&SettingsKey::Ignore, &AttributeKey::Inferred])
 }

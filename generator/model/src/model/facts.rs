@@ -322,6 +322,11 @@ impl Provider {
     }
 }
 
+/// A key of an attribute's entry or of a rule. The table of keys in `gen-input` has them.
+pub trait MappedKey {
+    fn spelling(&self) -> &'static str;
+}
+
 impl Attribute {
     pub fn is(&self, fact: Fact) -> bool {
         fact.is_among(&self.reasons)
@@ -330,11 +335,6 @@ impl Attribute {
     /// Whether the mapping decided anything about it.
     pub fn is_mapped(&self) -> bool {
         self.reasons.iter().any(Reason::is_mapped)
-    }
-
-    /// Whether the mapping sets `sensitive`, to either value.
-    pub fn is_sensitivity_mapped(&self) -> bool {
-        self.has_mapped("sensitive")
     }
 
     /// Why it may be a secret, if only that hides it.
@@ -354,9 +354,13 @@ impl Attribute {
     }
 
     /// Whether its mapping entry or a rule sets `key`.
-    #[doc(hidden)]
-    pub fn has_mapped(&self, key: &str) -> bool {
-        self.mapped_keys().any(|one| one == key)
+    pub fn has_mapped(&self, key: impl MappedKey) -> bool {
+        self.has_any_mapped(&[&key])
+    }
+
+    pub fn has_any_mapped(&self, keys: &[&dyn MappedKey]) -> bool {
+        self.mapped_keys()
+            .any(|name| keys.iter().any(|key| key.spelling() == name))
     }
 
     /// Whether a convention decided where requests and responses have it.

@@ -2,6 +2,7 @@
 
 use super::Managed;
 use crate::spelling;
+use gen_input::mapping::keys::SettingsKey;
 use gen_model::model::{Attribute, Change, Clear, Kind, Literal, Presence, Reset, Sent};
 use tfsdk_conventions::secret;
 
@@ -178,7 +179,8 @@ impl Argument<'_> {
     fn kept(&self) -> String {
         let attribute = self.attribute;
         let can_be_cleared = !attribute.replaces && attribute.clear == Clear::ByBody;
-        if !(attribute.sensitive && attribute.has_mapped("sensitive") && can_be_cleared) {
+        if !(attribute.sensitive && attribute.has_mapped(SettingsKey::Sensitive) && can_be_cleared)
+        {
             return KEPT.to_owned();
         }
         let clear = match attribute.kind {

@@ -3,6 +3,7 @@
 
 use crate::decisions::Managed;
 use crate::row::{Label, Row};
+use gen_input::mapping::keys::{AttributeKey, SettingsKey};
 use gen_lower::for_review::seems_ordered;
 use gen_model::model::{Attribute, AttributeMap, Equality, Kind};
 use tfsdk_conventions::suggestion::{Suggestion, Value};
@@ -32,7 +33,8 @@ pub fn row(managed: Managed<'_>) -> Option<Row> {
 fn collect<'a>(attributes: &'a AttributeMap, outer: &[&str], found: &mut Vec<(String, &'a str)>) {
     for (name, attribute) in attributes {
         // The mapping addresses a renamed attribute by a name that the model does not have.
-        let is_open = attribute.presence.is_argument() && !attribute.has_mapped("rename");
+        let is_open =
+            attribute.presence.is_argument() && !attribute.has_mapped(AttributeKey::Rename);
         let Some(members) = attribute.kind.object().filter(|_| is_open) else {
             continue;
         };
@@ -47,9 +49,9 @@ fn collect<'a>(attributes: &'a AttributeMap, outer: &[&str], found: &mut Vec<(St
 fn offered_key<'a>(name: &str, list: &'a Attribute) -> Option<&'a str> {
     let is_unordered = matches!(list.kind, Kind::Set(_))
         || matches!(list.equality, Equality::Unordered | Equality::KeyedBy(_));
-    let may_be_ordered =
-        list.has_mapped("order") || seems_ordered(name, [&*list.description].into_iter());
-    if list.has_mapped("type") || (may_be_ordered && !is_unordered) {
+    let may_be_ordered = list.has_mapped(SettingsKey::Order)
+        || seems_ordered(name, [&*list.description].into_iter());
+    if list.has_mapped(SettingsKey::Type) || (may_be_ordered && !is_unordered) {
         return None;
     }
     list.likely_map_key()

@@ -3,6 +3,7 @@
 use super::question::{Question, Topic, Weight};
 use crate::audit::Repair;
 use crate::model::Provider;
+use gen_input::mapping::keys::ResourceKey;
 use gen_lower::for_review::warned::{Fault, Warned};
 use tfsdk_conventions::suggestion::Value;
 
@@ -29,7 +30,7 @@ fn question(model: &Provider, warned: &Warned) -> Question {
         Fault::NoDelete | Fault::NoRead | Fault::NoId => None,
         Fault::Envelope { property } => {
             let unwrap = Value::object([("unwrap", property.as_str().into())]);
-            Some(Repair::entry("read", unwrap))
+            Some(Repair::entry(ResourceKey::Read, unwrap))
         }
     };
     let (type_name, message) = (type_name(model, warned), warned.message.clone());

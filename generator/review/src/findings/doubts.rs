@@ -4,6 +4,7 @@ use super::question::{Question, Topic, Weight};
 use crate::audit::{Kind, Repair};
 use crate::model::{Candidate, Doubt, Provider, Resource};
 use crate::report::Analysis;
+use gen_input::mapping::keys::ResourceKey;
 use gen_lower::for_review::doubts::{names_key, settings_of};
 use gen_lower::for_review::warned::{NO_DELETE, NO_READ};
 
@@ -119,7 +120,7 @@ pub fn of_candidate(analysis: &Analysis, name: &str, candidate: &Candidate) -> Q
     let operation = operations.find(|one| one.path == candidate.at);
     question.position = operation.map(|one| one.position.clone());
     if !would_orphan(candidate) {
-        question.repair = Some(Repair::entry("at", candidate.at.as_str()));
+        question.repair = Some(Repair::entry(ResourceKey::At, candidate.at.as_str()));
     }
     question
 }

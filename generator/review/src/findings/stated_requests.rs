@@ -16,6 +16,7 @@ use crate::audit::{Finding, Kind};
 use crate::fit::Role;
 use crate::mapping::ResourceMapping;
 use crate::model::{LifeStep, OnConflict, Operation, Presence};
+use gen_input::mapping::keys::SettingsKey;
 use tfsdk_conventions::suggestion::Value;
 
 /// The runtime confirms a 403 by the list.
@@ -117,7 +118,7 @@ fn optional_steps(subject: &Subject<'_>) -> Vec<Finding> {
         let (value, attribute) = (value.constant()?, subject.member(address)?.attribute);
         let is_only = effects.clone().filter(|(_, own, _)| *own == address).count() == 1;
         let is_optional = attribute.presence != Presence::Required && attribute.default.is_none();
-        let is_decided = attribute.has_mapped("optional");
+        let is_decided = attribute.has_mapped(SettingsKey::Optional);
         (is_only && is_optional && !is_decided).then(|| {
             let message = format!(
                 "`{}` is sent only if users set `{address}` to `{value}`; if every object needs it, remove its `sets`, and send it on `create`",
@@ -152,7 +153,7 @@ fn partial_template(subject: &Subject<'_>, entry: &ResourceMapping) -> Option<Fi
     }
     let request = update.request(api);
     let is_left_out = |member: &&Member<'_>| {
-        let is_explained = member.attribute.has_mapped("replace")
+        let is_explained = member.attribute.has_mapped(SettingsKey::Replace)
             || subject.resource.import.contains(&member.address)
             || update.call.inputs().any(|input| input == member.address);
         let property = member.in_request(api, &request);

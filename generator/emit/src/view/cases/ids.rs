@@ -3,6 +3,7 @@
 use crate::model::{Attribute, AttributeMap, Literal, Presence, Resource};
 use crate::view::examples::sample::{self, Sample};
 use crate::view::references;
+use gen_input::mapping::keys::SettingsKey;
 
 /// How many samples are tried for one id.
 const MOST_TRIES: usize = 12;
@@ -18,7 +19,10 @@ pub fn separate(resource: &Resource, attributes: &mut AttributeMap) {
     // The mapping's examples stay, and so does that of the outermost parent.
     ids.sort_by_key(|(name, one)| {
         let depth = resource.import.iter().position(|key| key == *name);
-        (!one.has_mapped("example"), depth.unwrap_or(usize::MAX))
+        (
+            !one.has_mapped(SettingsKey::Example),
+            depth.unwrap_or(usize::MAX),
+        )
     });
     let mut taken = Vec::new();
     for (_, attribute) in ids {
@@ -26,7 +30,7 @@ pub fn separate(resource: &Resource, attributes: &mut AttributeMap) {
             continue;
         };
         if taken.contains(&text)
-            && !attribute.has_mapped("example")
+            && !attribute.has_mapped(SettingsKey::Example)
             && let Some((free, example)) = another(attribute, &taken)
         {
             (text, attribute.example) = (free, Some(example));

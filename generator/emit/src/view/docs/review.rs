@@ -5,6 +5,7 @@ use super::attribute::own_description;
 use super::lead::{LEAST_SHARED, introduction};
 use crate::model::{Attribute, AttributeMap, Fact, Provider};
 use crate::view::references::{has_reference_shape, is_in_path};
+use gen_input::mapping::keys::SettingsKey;
 use serde::Serialize;
 use std::collections::{BTreeSet, HashMap};
 
@@ -71,7 +72,9 @@ pub fn review_pages(
             (Flaw::ReferenceAsObject, select(&is_reference)),
             (
                 Flaw::SharedDescription,
-                select(&|_, one| is_shared(own_description(one)) && !one.has_mapped("description")),
+                select(&|_, one| {
+                    is_shared(own_description(one)) && !one.has_mapped(SettingsKey::Description)
+                }),
             ),
             (
                 Flaw::NoDescription,

@@ -5,6 +5,7 @@ use super::sample::{Member, Sample, allowed, documented, members_with};
 use crate::model::{Attribute, AttributeMap, Fact, Kind, Presence, Returned, Sent, Validator};
 use crate::naming::fold;
 use crate::view::references::is_id;
+use gen_input::mapping::keys::SettingsKey;
 use serde_json::Value as Json;
 use std::collections::BTreeSet;
 use tfsdk_conventions::is_listed;
@@ -156,7 +157,8 @@ fn with_described<'a>(
 
 fn has_stated_value(attribute: &Attribute) -> bool {
     attribute.presence != Presence::Computed
-        && (attribute.has_mapped("example") || attribute.kind.members().any(has_stated_value))
+        && (attribute.has_mapped(SettingsKey::Example)
+            || attribute.kind.members().any(has_stated_value))
 }
 
 /// The optional arguments to which the request example gives a real value, and its variant.

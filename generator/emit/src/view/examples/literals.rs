@@ -7,6 +7,7 @@ use super::sample::{self, Sample, allowed};
 use crate::model::{Attribute, Attributes, Equality, Fact, Form, Kind, Literal, Validator};
 use crate::naming;
 use crate::view::references;
+use gen_input::mapping::keys::SettingsKey;
 use serde_json::Value as Json;
 use tfsdk_conventions::id;
 
@@ -15,7 +16,7 @@ pub fn stated(attribute: &Attribute) -> Option<Sample> {
     let example = attribute
         .example
         .as_ref()
-        .filter(|_| attribute.has_mapped("example"))?;
+        .filter(|_| attribute.has_mapped(SettingsKey::Example))?;
     Some(match example {
         Literal::String(own) => text(own),
         Literal::Number(digits) => Sample::Number(digits.clone()),
@@ -30,7 +31,10 @@ pub fn stated(attribute: &Attribute) -> Option<Sample> {
 pub fn with_request(attributes: &Attributes, request: &Json) -> Attributes {
     let mut all = attributes.clone();
     for (name, value) in request.as_object().into_iter().flatten() {
-        let Some(attribute) = all.get_mut(name).filter(|one| !one.has_mapped("example")) else {
+        let Some(attribute) = all
+            .get_mut(name)
+            .filter(|one| !one.has_mapped(SettingsKey::Example))
+        else {
             continue;
         };
         let own = attribute.example.replace(match (&attribute.kind, value) {

@@ -11,6 +11,7 @@ use crate::naming;
 use crate::view::name::without_prefix;
 use crate::view::references::parents::{Parents, Subject, Target};
 use crate::view::references::{self, References, Site};
+use gen_input::mapping::keys::SettingsKey;
 use serde_json::{Value as Json, json};
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::OnceLock;
@@ -241,7 +242,7 @@ impl Configuration<'_> {
         members.retain(|one| {
             !subject.from_provider.contains_key(&one.name)
                 || given.contains_key(&one.name)
-                || subject.attributes[one.name.as_str()].has_mapped("example")
+                || subject.attributes[one.name.as_str()].has_mapped(SettingsKey::Example)
         });
         members.sort_by(|a, b| a.name.cmp(&b.name));
         let place = Place {

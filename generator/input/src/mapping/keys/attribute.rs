@@ -1,7 +1,20 @@
 //! The keys of attributes, and of the rules that match them.
 
 use super::Value::{Any, Either, Flag, List, Map, Number, Object, Scalar, Text, Whole, Words};
-use super::{Block, CHANGE, COUNT, Key, SCALARS, TEXTS, Value};
+use super::{Block, BlockKey, CHANGE, COUNT, Key, SCALARS, TEXTS, Value};
+use crate::model::MappedKey;
+
+impl MappedKey for AttributeKey {
+    fn spelling(&self) -> &'static str {
+        self.name()
+    }
+}
+
+impl MappedKey for SettingsKey {
+    fn spelling(&self) -> &'static str {
+        self.name()
+    }
+}
 
 blocks! {
     ATTRIBUTE_BLOCKS =>

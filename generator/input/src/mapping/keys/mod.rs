@@ -79,6 +79,10 @@ pub enum Trait {
     Reads,
     /// It decides how an argument is cleared, so the live test proposes no other key that does.
     Clears,
+    /// It decides something that the lock would otherwise keep. The lock stores its digest, so that an edit applies.
+    OverrulesLock,
+    /// It does not apply to the data sources of a resource.
+    OfWrites,
 }
 
 pub struct Key {

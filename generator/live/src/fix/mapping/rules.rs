@@ -110,7 +110,9 @@ impl Fixer<'_> {
             let Some(attribute) = resource.attributes.find(&shared.attribute) else {
                 continue;
             };
-            let is_decided = shared.settings.keys().any(|key| attribute.has_mapped(key));
+            let is_decided = attribute
+                .mapped_keys()
+                .any(|key| shared.settings.contains_key(key));
             let fits = attribute.kind == *kind && is_argument(attribute) && !is_decided;
             let name = self.analysis.short(type_name).to_owned();
             if fits && !self.measured.contains(&name) && !self.is_assumed(type_name) {

@@ -4,6 +4,7 @@ use crate::audit::subject::Subject;
 use crate::audit::{Finding, Kind, Repair};
 use crate::fit::Role;
 use crate::lexicon::{last_word, writes};
+use crate::mapping::keys::ResourceKey;
 use crate::model::{Method, OnConflict};
 use crate::openapi::{self, Location, Operation};
 use tfsdk_conventions::Template;
@@ -69,7 +70,7 @@ fn only_edits(subject: &Subject<'_>) -> Option<Finding> {
         "the create `{}` {evidence}, so {consequence}",
         documented.call()
     );
-    let repair = real_create(subject).map(|one| Repair::entry("create", one.call()));
+    let repair = real_create(subject).map(|one| Repair::entry(ResourceKey::Create, one.call()));
     // The first "update" often makes a named value, or a link to an object that exists elsewhere.
     let is_named = id::NATURAL.contains(&last_word(parameter).as_str());
     let may_make =

@@ -5,6 +5,7 @@ use crate::audit::{Finding, Kind, Repair};
 use crate::fit::Role;
 use crate::fit::body::{Body, is_sent};
 use crate::lexicon::has_phrase;
+use crate::mapping::keys::{ResourceKey, SettingsKey};
 use crate::model::{LifeStep, Presence, Sign};
 use crate::naming::{fold, singular};
 use crate::openapi::{Location, Method, Shape};
@@ -170,11 +171,13 @@ fn missing_key(subject: &Subject<'_>, step: Step<'_>, key: &Member<'_>) -> Findi
     );
     let mut repairs = Vec::new();
     if subject.is_id(address) {
-        repairs.extend(id_in_response(subject, key).map(|place| Repair::entry("id", place)));
+        repairs.extend(
+            id_in_response(subject, key).map(|place| Repair::entry(ResourceKey::Id, place)),
+        );
         repairs.extend(lookup(subject));
     }
     if is_sent(key.attribute) && id::NATURAL.contains(&key.name) {
-        repairs.insert(0, Repair::rule(&[address], "required", true));
+        repairs.insert(0, Repair::rule(&[address], SettingsKey::Required, true));
     }
     let finding = Finding::new(Kind::KeyMissing, address, &create.position, message);
     let is_certain = key.attribute.presence == Presence::Computed && is_response_complete(subject);
@@ -263,5 +266,5 @@ fn lookup(subject: &Subject<'_>) -> Option<Repair> {
     })?;
     let condition = Value::object([(attribute.wire.as_str(), name.into())]);
     let find = Value::object([("list", list.call().into()), ("where", condition)]);
-    Some(Repair::entry("find", find))
+    Some(Repair::entry(ResourceKey::Find, find))
 }

@@ -5,25 +5,10 @@
 use crate::lower::attribute::presence;
 use crate::lower::decided;
 use crate::lower::overrides::renaming;
+use crate::mapping::keys::{AttributeKey, BlockKey, ResourceKey, SettingsKey};
 use crate::mapping::{Mapping, ResourceMapping};
-use crate::model::{self, Fact};
+use crate::model::{self, Attribute, Fact};
 use crate::source::Pointer;
-
-/// Keys that take effect on any argument that has recorded them.
-const OF_ARGUMENTS: [&str; 9] = [
-    "deprecated",
-    "description",
-    "from",
-    "read",
-    "rename",
-    "replace",
-    "sensitive",
-    "to",
-    "validate",
-];
-
-/// The same for an optional argument.
-const OF_OPTIONAL_ARGUMENTS: [&str; 2] = ["clear", "default"];
 
 /// Whether the command is about the entry, which `pet`, `acme_pet.name` and `data.pet` all name.
 pub fn is_subject(mapping: &Mapping, name: &str) -> bool {
@@ -38,17 +23,38 @@ pub fn is_subject(mapping: &Mapping, name: &str) -> bool {
 pub fn was_used(pointer: &Pointer, entry: &ResourceMapping, resource: &model::Resource) -> bool {
     let steps = Vec::from_iter(pointer.segments());
     match &steps[..] {
-        [key] if key == "refresh" => Fact::RefreshesFromList.is_among(&resource.reasons),
-        [group, address, key] if group == "attributes" => {
+        [key] if key == ResourceKey::Refresh.name() => {
+            Fact::RefreshesFromList.is_among(&resource.reasons)
+        }
+        [group, address, key] if group == ResourceKey::Attributes.name() => {
             let attribute = resource
                 .attributes
                 .find(&renaming::followed(address, entry));
-            let argument =
-                attribute.filter(|one| one.presence.is_argument() && decided::has_key(one, key));
-            argument.is_some_and(|one| match presence::is_optional(one.presence) {
-                true if OF_OPTIONAL_ARGUMENTS.contains(&key.as_str()) => true,
-                _ => OF_ARGUMENTS.contains(&key.as_str()),
-            })
+            attribute.is_some_and(|one| one.presence.is_argument() && is_used_by(one, key))
+        }
+        _ => false,
+    }
+}
+
+/// Whether the argument has recorded the key, and that key always takes effect on such an argument.
+fn is_used_by(argument: &Attribute, name: &str) -> bool {
+    use AttributeKey as Own;
+    use SettingsKey as Setting;
+    match (Own::named(name), Setting::named(name)) {
+        (Some(key @ (Own::From | Own::Rename | Own::To)), _) => decided::has_key(argument, key),
+        (
+            _,
+            Some(
+                key @ (Setting::Deprecated
+                | Setting::Description
+                | Setting::Read
+                | Setting::Replace
+                | Setting::Sensitive
+                | Setting::Validate),
+            ),
+        ) => decided::has_key(argument, key),
+        (_, Some(key @ (Setting::Clear | Setting::Default))) => {
+            presence::is_optional(argument.presence) && decided::has_key(argument, key)
         }
         _ => false,
     }

@@ -33,8 +33,7 @@ pub fn report(
     for (address, entry) in mapping.iter().flat_map(|entry| &entry.attributes) {
         let is_recursive = scope.overrides.recursions.any_within(address);
         // `overrides` reports unknown attribute names.
-        if entry.max_depth.is_none() || is_recursive || attributes.find(address).is_none()
-        {
+        if entry.max_depth.is_none() || is_recursive || attributes.find(address).is_none() {
             continue;
         }
         sink.push(

@@ -19,6 +19,7 @@ use super::spelling::parameters;
 use super::{Lock, without_prefix};
 use crate::compare::equivalence;
 use crate::lower::context::Context;
+use crate::lower::locked::entry::Line;
 use crate::mapping::ResourceMapping;
 use crate::model::{
     Action, Attributes, Ephemeral, Expires, Operation, PlanRule, Presence, Provider,
@@ -212,7 +213,7 @@ impl Merger<'_> {
     fn mapping_control(&self, locked: &Attributes, inferred: Invocation<'_>) -> MappingControl<'_> {
         let mut redefined = BTreeSet::new();
         // A path parameter may have moved to the provider block, or back.
-        if self.changed.has("provider.parameters") {
+        if self.changed.has(Line::ProviderParameters) {
             redefined.extend(inferred.call.path_parameters.values().cloned());
         }
         MappingControl {

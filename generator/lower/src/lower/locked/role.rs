@@ -1,8 +1,8 @@
 //! Addresses the requests of a resource by their [`Role`], so that a locked request can be paired with the inferred one.
 //!
 //! ```text
-//! Role::Create    POST /teams           mapping key `create`
-//! Role::Read      GET /teams/{id}       mapping key `read`
+//! Role::Create    POST /teams
+//! Role::Read      GET /teams/{id}
 //! ```
 
 pub use crate::fit::Role;
@@ -28,14 +28,3 @@ pub fn call(operations: &Operations, role: Role) -> Option<&Operation> {
     calls(operations).find_map(|(other, call)| (other == role).then_some(call))
 }
 
-/// The key of a resource's entry that describes the request.
-pub fn mapping_key(role: Role) -> &'static str {
-    match role {
-        Role::Create => "create",
-        Role::Read => "read",
-        Role::Update => "update",
-        Role::Delete => "delete",
-        Role::Then => "then",
-        Role::Find => "find",
-    }
-}

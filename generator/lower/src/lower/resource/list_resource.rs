@@ -11,6 +11,7 @@ use crate::lower::overrides::renaming;
 use crate::lower::provider::path_defaults;
 use crate::lower::provider::server::Servers;
 use crate::lower::reference::stated_path;
+use crate::mapping::keys::AttributeKey;
 use crate::mapping::{OperationMapping, ResourceMapping};
 use crate::model::{self, Argument, Attribute, Fact, Kind, Resource, Returned, Slot};
 use crate::naming;
@@ -158,7 +159,7 @@ pub fn bind(
 /// The new name that a rule or an entry has given the attribute `former`.
 fn renamed<'a>(resource: &'a Resource, former: &str, noun: &str) -> Option<&'a str> {
     let (name, _) = resource.attributes.iter().find(|(_, one)| {
-        decided::has_key(one, "rename")
+        decided::has_key(one, AttributeKey::Rename)
             && naming::root_property(&one.wire, noun).is_ok_and(|own| own.name == former)
     })?;
     Some(name)

@@ -9,6 +9,7 @@ use crate::lexicon::writes;
 use crate::model::{self, Attribute, Presence, Sent};
 use crate::naming::fold;
 use crate::openapi::Shape;
+use gen_input::mapping::keys::SettingsKey;
 use tfsdk_conventions::id;
 use tfsdk_conventions::suggestion::Value;
 
@@ -61,9 +62,9 @@ fn unsettable(subject: &Subject<'_>, member: &Member<'_>) -> Option<Finding> {
         "`{}` takes a value for `{address}`, but all nested attributes of that argument are read-only",
         subject.create.documented.call()
     );
-    let mut repairs = vec![Repair::rule(&[address], "type", "json")];
+    let mut repairs = vec![Repair::rule(&[address], SettingsKey::Type, "json")];
     if !takes_other {
-        repairs.insert(0, Repair::rule(&[address], "type", "reference"));
+        repairs.insert(0, Repair::rule(&[address], SettingsKey::Type, "reference"));
     }
     let finding = Finding::new(
         Kind::ArgumentUnsettable,
@@ -118,7 +119,7 @@ fn assigned(subject: &Subject<'_>, member: &Member<'_>) -> Option<Finding> {
     let message = format!("`{address}` must be configured, but {evidence}");
     let position = subject.position(&member.in_request(subject.api, &subject.sent));
     let finding = Finding::new(Kind::ArgumentAssigned, address, &position, message);
-    Some(finding.repaired_by([Repair::rule(&[address], "computed", true)]))
+    Some(finding.repaired_by([Repair::rule(&[address], SettingsKey::Computed, true)]))
 }
 
 /// A required argument that the create does not send, but returns.
@@ -155,7 +156,7 @@ fn only_in_later_requests(subject: &Subject<'_>, argument: &Member<'_>) -> Optio
         message,
     );
     // A value that reads do not return would be stale in the state.
-    let repair = has(&subject.read).then(|| Repair::rule(&[address], "computed", true));
+    let repair = has(&subject.read).then(|| Repair::rule(&[address], SettingsKey::Computed, true));
     Some(finding.repaired_by(repair))
 }
 

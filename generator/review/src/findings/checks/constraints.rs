@@ -4,6 +4,7 @@ use super::words;
 use crate::audit::subject::{Member, Subject};
 use crate::audit::{Finding, Kind, Repair};
 use crate::model::{Presence, Validator};
+use gen_input::mapping::keys::SettingsKey;
 
 pub fn check(subject: &Subject<'_>) -> Vec<Finding> {
     let arguments = subject
@@ -48,7 +49,7 @@ fn not_required(subject: &Subject<'_>, argument: &Member<'_>) -> Option<Finding>
     Some(
         refusal(subject, argument, message).repaired_by([Repair::rule(
             &[address],
-            "optional",
+            SettingsKey::Optional,
             true,
         )]),
     )

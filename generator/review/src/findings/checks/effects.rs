@@ -16,6 +16,7 @@ use crate::audit::{Finding, Kind, Repair};
 use crate::fit::{Role, is_described};
 use crate::model::data::{Converts, Direction, Expression};
 use crate::model::{Attribute, Body, Operation, Presence, Reason, Returned, Sent};
+use gen_input::mapping::keys::{AttributeKey, BlockKey, ResourceKey, SettingsKey};
 use tfsdk_conventions::suggestion::Value;
 
 pub fn check(subject: &Subject<'_>) -> Vec<Finding> {
@@ -107,9 +108,9 @@ fn is_updated_in_place(member: &Member<'_>) -> bool {
 fn cause_of_update(subject: &Subject<'_>, member: &Member<'_>) -> Option<&'static str> {
     let mut updates = subject.resource.operations.update.iter();
     let has_list = updates.any(|update| matches!(update.body, Body::Only(_)));
-    if member.attribute.has_mapped("replace") {
+    if member.attribute.has_mapped(SettingsKey::Replace) {
         Some("has `replace: false`")
-    } else if member.attribute.has_mapped("extra") {
+    } else if member.attribute.has_mapped(AttributeKey::Extra) {
         Some("is `extra`")
     } else if has_list && member.outer.is_empty() && is_in_updated_object(member) {
         Some("is not in the update's `body`")
@@ -145,19 +146,28 @@ fn lost_change(subject: &Subject<'_>, member: &Member<'_>) -> Option<Finding> {
         "a change replaces the object",
         "a change is only written to the state, which suits an option of the create",
     );
-    Some(finding.repaired_by([Repair::attribute(address, "replace", true)]))
+    Some(finding.repaired_by([Repair::attribute(address, SettingsKey::Replace, true)]))
 }
 
 /// Most servers ignore a property that their update does not know.
 fn ignored_change(subject: &Subject<'_>, member: &Member<'_>) -> Option<Finding> {
     let (api, address, attribute) = (subject.api, &member.address, member.attribute);
-    let keys = ["replace", "optional", "required"];
-    let key = keys.into_iter().find(|key| attribute.has_mapped(key))?;
+    let keys = [
+        SettingsKey::Replace,
+        SettingsKey::Optional,
+        SettingsKey::Required,
+    ];
+    let key = keys
+        .into_iter()
+        .find(|key| attribute.has_mapped(*key))?
+        .name();
     let update = subject.step(Role::Update)?;
     let is_only_in_object = update.call.sends_object()
         && is_in_updated_object(member)
         && !is_sent_by_name(subject, member);
-    let is_vouched_for = member.chain().any(|one| one.has_mapped("undocumented"));
+    let is_vouched_for = member
+        .chain()
+        .any(|one| one.has_mapped(AttributeKey::Undocumented));
     let can_change = attribute.presence.is_argument() && !member.chain().any(|one| one.replaces);
     if !is_only_in_object || is_vouched_for || !can_change || !member.outer.is_empty() {
         return None;
@@ -174,7 +184,7 @@ fn ignored_change(subject: &Subject<'_>, member: &Member<'_>) -> Option<Finding>
     );
     let finding = finding(subject, Kind::ChangeLost, address, message)
         .with_outcomes("a change replaces the object", "the update sends a change");
-    Some(finding.repaired_by([Repair::attribute(address, "replace", true)]))
+    Some(finding.repaired_by([Repair::attribute(address, SettingsKey::Replace, true)]))
 }
 
 /// An update follows the create with the values that a read lacks, so only the others are lost.
@@ -204,8 +214,9 @@ fn lost_at_create(subject: &Subject<'_>, member: &Member<'_>) -> Option<Finding>
 
 fn replacing_removal(subject: &Subject<'_>, member: &Member<'_>) -> Option<Finding> {
     let (address, attribute) = (&member.address, member.attribute);
-    let is_surprising =
-        attribute.has_mapped("clear") && attribute.replaces && !attribute.has_mapped("replace");
+    let is_surprising = attribute.has_mapped(SettingsKey::Clear)
+        && attribute.replaces
+        && !attribute.has_mapped(SettingsKey::Replace);
     is_surprising.then(|| {
         let message = format!(
             "`{address}` has `clear`, but no update sends it, so removing it replaces the object"
@@ -218,7 +229,7 @@ fn replacing_removal(subject: &Subject<'_>, member: &Member<'_>) -> Option<Findi
 fn unplanned_change(subject: &Subject<'_>, member: &Member<'_>) -> Option<Finding> {
     let (address, attribute) = (&member.address, member.attribute);
     let is_unplanned = attribute.write_only
-        && attribute.has_mapped("write_only")
+        && attribute.has_mapped(SettingsKey::WriteOnly)
         && member.outer.iter().all(|outer| !outer.write_only)
         && !subject.resource.versions.contains_key(address);
     is_unplanned.then(|| {
@@ -230,13 +241,16 @@ fn unplanned_change(subject: &Subject<'_>, member: &Member<'_>) -> Option<Findin
             format!("users change `{version}` to send a new value"),
             "a new value is sent only with another change",
         );
-        finding.repaired_by([Repair::attribute(address, "version", version)])
+        finding.repaired_by([Repair::attribute(address, AttributeKey::Version, version)])
     })
 }
 
 fn needless_replacement(subject: &Subject<'_>, member: &Member<'_>) -> Option<Finding> {
     let (address, attribute) = (&member.address, member.attribute);
-    if !attribute.replaces || attribute.has_mapped("replace") || !attribute.presence.is_argument() {
+    if !attribute.replaces
+        || attribute.has_mapped(SettingsKey::Replace)
+        || !attribute.presence.is_argument()
+    {
         return None;
     }
     let is_set_by = |call: &&Operation| match is_key(subject, address) {
@@ -249,7 +263,7 @@ fn needless_replacement(subject: &Subject<'_>, member: &Member<'_>) -> Option<Fi
         format!("`{call}` changes it in place"),
         "a change destroys the object and creates another",
     );
-    Some(finding.repaired_by([Repair::attribute(address, "replace", false)]))
+    Some(finding.repaired_by([Repair::attribute(address, SettingsKey::Replace, false)]))
 }
 
 fn is_in_template(call: &Operation, address: &str) -> bool {
@@ -278,7 +292,7 @@ fn renames(call: &Operation, member: &Member<'_>) -> bool {
 
 fn unread_value(subject: &Subject<'_>, update: Step<'_>, member: &Member<'_>) -> Option<Finding> {
     let (api, address, attribute) = (subject.api, &member.address, member.attribute);
-    let is_unread = attribute.has_mapped("read")
+    let is_unread = attribute.has_mapped(SettingsKey::Read)
         && attribute.returned == Returned::Never
         && attribute.presence != Presence::Required
         && attribute.default.is_none()
@@ -305,7 +319,7 @@ fn unread_value(subject: &Subject<'_>, update: Step<'_>, member: &Member<'_>) ->
             "each update may clear the value, or be refused",
         );
         // A response may have only the mask of a secret.
-        finding.repaired_by((is_returned && !attribute.sensitive).then(|| Repair::attribute(address, "read", "always")))
+        finding.repaired_by((is_returned && !attribute.sensitive).then(|| Repair::attribute(address, SettingsKey::Read, "always")))
     })
 }
 
@@ -328,7 +342,10 @@ fn reset_value(subject: &Subject<'_>, update: Step<'_>, member: &Member<'_>) -> 
         "`{}` sets `{address}`, so the full update `{call}` leaves it out, and the server may reset it",
         follow_up.call.call()
     );
-    let echo = Repair::entry("update", Value::object([("body", "echo".into())]));
+    let echo = Repair::entry(
+        ResourceKey::Update,
+        Value::object([("body", "echo".into())]),
+    );
     let finding = finding(subject, Kind::ValueReset, address, message).with_outcomes(
         "the update sends the object as it was read, with the changes",
         "the server keeps a value that an update lacks",

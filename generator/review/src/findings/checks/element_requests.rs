@@ -6,6 +6,7 @@ use crate::audit::subject::{Member, Subject, pointer};
 use crate::model::{Attribute, AttributeMap, Fact, Kind, Presence, Resource, Returned, Validator};
 use crate::naming::{fold, singular};
 use crate::openapi::{Method, Operation};
+use gen_input::mapping::keys::ResourceKey;
 use tfsdk_conventions::Template;
 use tfsdk_conventions::id;
 use tfsdk_conventions::suggestion::Value;
@@ -53,7 +54,7 @@ pub fn repairs(subject: &Subject<'_>, list: &Member<'_>, write: &Operation) -> V
         let settings = settings.into_iter();
         let settings = settings.filter_map(|(key, text)| Some((key, Value::from(text?))));
         Repair::entry(
-            "members",
+            ResourceKey::Members,
             Value::object([(list.name, Value::object(settings))]),
         )
     };

@@ -8,6 +8,7 @@ use crate::fit::body::Body;
 use crate::model::{self, Attribute, Presence};
 use crate::naming::fold;
 use crate::openapi::Api;
+use gen_input::mapping::keys::ResourceKey;
 use tfsdk_conventions::suggestion::Value;
 
 pub fn check(subject: &Subject<'_>) -> Vec<Finding> {
@@ -129,8 +130,8 @@ fn response_envelope(subject: &Subject<'_>, arguments: &[&Member<'_>]) -> Option
     );
     let place = pointer(&read.call.unwraps).child(&envelope).to_string();
     let repairs = [
-        Repair::entry("unwrap", place.as_str()),
-        Repair::entry("read", Value::object([("unwrap", place.into())])),
+        Repair::entry(ResourceKey::Unwrap, place.as_str()),
+        Repair::entry(ResourceKey::Read, Value::object([("unwrap", place.into())])),
     ];
     Some(
         Finding::new(
@@ -163,7 +164,7 @@ fn false_envelope(subject: &Subject<'_>, arguments: &[&Member<'_>]) -> Option<Fi
         read.call.unwraps,
         read.documented.call()
     );
-    let repair = Repair::entry("read", Value::object([("unwrap", "".into())]));
+    let repair = Repair::entry(ResourceKey::Read, Value::object([("unwrap", "".into())]));
     Some(
         Finding::new(
             Kind::BodyEnvelope,

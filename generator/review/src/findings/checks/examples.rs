@@ -251,7 +251,7 @@ fn of_response(subject: &Subject<'_>, step: Step<'_>) -> Option<Finding> {
         let place = pointer(&step.call.unwraps).child(envelope).to_string();
         let settings = Value::object([("unwrap", place.into()), ("undocumented", true.into())]);
         let finding = Finding::new(Kind::BodyEnvelope, step.key(), &position, message);
-        return Some(finding.repaired_by([Repair::entry(step.key(), settings)]));
+        return Some(finding.repaired_by([Repair::entry(step.role.key(), settings)]));
     }
     let tag = unknown_tag(attributes, object)?;
     let message = format!(

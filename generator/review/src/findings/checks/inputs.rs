@@ -10,6 +10,7 @@ use crate::lexicon::writes;
 use crate::model::{self, Attribute, Fact, Presence};
 use crate::naming::fold;
 use crate::openapi::{Location, Property, Shape};
+use gen_input::mapping::keys::{ResourceKey, SettingsKey};
 use tfsdk_conventions::id;
 use tfsdk_conventions::suggestion::Value;
 
@@ -84,7 +85,7 @@ fn of_misfit(subject: &Subject<'_>, step: Step<'_>, misfit: &Misfit) -> Option<F
             }
             let message = format!("`{call}` requires `{path}`, but `{address}` is optional");
             let finding = Finding::new(Kind::InputOptional, address, position, message);
-            Some(finding.repaired_by([Repair::rule(&[address], "required", true)]))
+            Some(finding.repaired_by([Repair::rule(&[address], SettingsKey::Required, true)]))
         }
         // Servers mostly convert one scalar to another.
         Fault::Refused if member.is_some_and(|one| has_other_structure(subject, step, one)) => {
@@ -239,7 +240,7 @@ fn optional_in_update(subject: &Subject<'_>, update: Step<'_>) -> Vec<Finding> {
             &update.documented.position,
             message,
         );
-        finding.repaired_by([Repair::rule(&[&one.address], "required", true)])
+        finding.repaired_by([Repair::rule(&[&one.address], SettingsKey::Required, true)])
     });
     findings.collect()
 }
@@ -276,7 +277,7 @@ fn unsent_body(subject: &Subject<'_>, step: Step<'_>) -> Option<Finding> {
         .filter(|members| !members.is_empty())
         .map(|members| {
             Repair::entry(
-                step.key(),
+                step.role.key(),
                 Value::object([("body", Value::Object(members))]),
             )
         });
@@ -312,7 +313,7 @@ fn list_body(subject: &Subject<'_>, step: Step<'_>) -> Option<Finding> {
         "`{}` takes a list, and an object is sent",
         step.documented.call()
     );
-    let repair = Repair::entry(step.key(), Value::object([("wrap", "/0".into())]));
+    let repair = Repair::entry(step.role.key(), Value::object([("wrap", "/0".into())]));
     let finding = Finding::new(
         Kind::BodyType,
         step.key(),
@@ -393,7 +394,7 @@ fn values_in_query(subject: &Subject<'_>) -> Option<Finding> {
         &create.documented.position,
         message,
     );
-    Some(finding.repaired_by([Repair::entry("parameters", Value::list(names))]))
+    Some(finding.repaired_by([Repair::entry(ResourceKey::Parameters, Value::list(names))]))
 }
 
 /// The create sends nothing, although its objects have a name.

@@ -10,6 +10,7 @@ use crate::lexicon::{first_sentence, has_phrase, last_word, split, writes};
 use crate::model::{self, Fact, LifeStep, Presence, Sign};
 use crate::naming::{fold, singular};
 use crate::openapi::{Location, Shape};
+use gen_input::mapping::keys::ResourceKey;
 use tfsdk_conventions::{Safeguard, is_listed};
 
 pub fn check(subject: &Subject<'_>) -> Vec<Finding> {
@@ -199,7 +200,7 @@ fn unlike_parameter(subject: &Subject<'_>, step: Step<'_>) -> Option<Finding> {
         step.documented.call()
     );
     let finding = Finding::new(Kind::KeyMissing, address, &declared.position, message);
-    Some(finding.repaired_by(better.map(|one| Repair::entry("id", one.name))))
+    Some(finding.repaired_by(better.map(|one| Repair::entry(ResourceKey::Id, one.name))))
 }
 
 /// The create returns a task, whose id is taken for that of the object.
@@ -268,5 +269,5 @@ fn guessed(subject: &Subject<'_>) -> Option<Finding> {
         &create.documented.position,
         message,
     );
-    Some(finding.repaired_by([Repair::entry("id", place)]))
+    Some(finding.repaired_by([Repair::entry(ResourceKey::Id, place)]))
 }

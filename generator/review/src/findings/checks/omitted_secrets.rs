@@ -3,6 +3,7 @@
 use crate::audit::subject::{Member, Subject};
 use crate::audit::{Finding, Kind, Repair};
 use crate::model::{Body, Fact, Presence, Returned, Sent};
+use gen_input::mapping::keys::AttributeKey;
 
 pub fn check(subject: &Subject<'_>) -> Vec<Finding> {
     let secrets = subject
@@ -54,7 +55,7 @@ fn finding(subject: &Subject<'_>, secret: &Member<'_>, occasion: &str) -> Findin
     let position = subject.position(&secret.in_request(subject.api, &subject.sent));
     let message = format!("an update may erase the secret `{address}`, so it stops if {occasion}");
     Finding::new(Kind::SecretOmitted, address, &position, message)
-        .repaired_by([Repair::attribute(address, "kept_by", "omission")])
+        .repaired_by([Repair::attribute(address, AttributeKey::KeptBy, "omission")])
         .suspected_if(true)
         .with_outcomes(
             "updates omit the secret, which is right only if the server then keeps it",

@@ -10,6 +10,7 @@ use crate::lexicon::{first_sentence, split, writes};
 use crate::model::{self, Equality, Method};
 use crate::naming::{fold, singular};
 use crate::openapi::{Location, Shape};
+use gen_input::mapping::keys::ResourceKey;
 use tfsdk_conventions::suggestion::Value;
 use tfsdk_conventions::{id, is_listed};
 
@@ -52,7 +53,7 @@ fn first_page(read: Step<'_>) -> Option<Finding> {
         ("pagination", pagination),
     ]);
     let finding = Finding::new(Kind::ReadFirstPage, "", &parameter.position, message);
-    Some(finding.repaired_by([Repair::entry("list", repair)]))
+    Some(finding.repaired_by([Repair::entry(ResourceKey::List, repair)]))
 }
 
 /// Each create adds to a collection, and the read takes that collection, or its first element, for the object.
@@ -141,7 +142,10 @@ fn name_for_id(subject: &Subject<'_>, argument: &Member<'_>) -> Option<Finding> 
     let key = keys.find(|name| is_listed(&fold(name), words::FOLDED_IDS))?;
     let how = format!("is described as an id, and is read from `{object}/{property}`");
     let settings = Value::object([("from", format!("{object}/{key}").into())]);
-    let repair = Repair::entry("attributes", Value::object([(argument.name, settings)]));
+    let repair = Repair::entry(
+        ResourceKey::Attributes,
+        Value::object([(argument.name, settings)]),
+    );
     Some(differs(subject, argument, &how).repaired_by([repair]))
 }
 
@@ -213,7 +217,10 @@ fn of_ancestor(subject: &Subject<'_>, argument: &Member<'_>) -> Option<Finding> 
         return None;
     }
     let settings = Value::object([("from", steps.join("/").into())]);
-    let repair = Repair::entry("attributes", Value::object([(argument.name, settings)]));
+    let repair = Repair::entry(
+        ResourceKey::Attributes,
+        Value::object([(argument.name, settings)]),
+    );
     let how = format!("is read from another object, at `{wire}`");
     Some(differs(subject, argument, &how).repaired_by([repair]))
 }

@@ -11,6 +11,7 @@ use crate::lexicon::{has_phrase, writes};
 use crate::model;
 use crate::naming::fold;
 use crate::openapi::{Location, Method, Operation};
+use gen_input::mapping::keys::{ResourceKey, SettingsKey};
 use std::collections::{BTreeMap, BTreeSet};
 
 pub fn check(subject: &Subject<'_>) -> Vec<Finding> {
@@ -58,7 +59,9 @@ fn of_arguments(subject: &Subject<'_>, arguments: &[&Member<'_>]) -> Vec<Finding
 /// Whether a change of it, or of one of its elements, replaces the object, and the mapping has not asked for that.
 fn forces_replacement(argument: &Member<'_>) -> bool {
     let attribute = argument.attribute;
-    let is_decided = argument.chain().any(|one| one.has_mapped("replace"));
+    let is_decided = argument
+        .chain()
+        .any(|one| one.has_mapped(SettingsKey::Replace));
     if is_decided || !argument.is_single() || argument.outer.iter().any(|outer| outer.replaces) {
         return false;
     }
@@ -89,7 +92,10 @@ fn unused<'a>(subject: &Subject<'a>) -> Option<(Finding, Vec<&'a str>)> {
         noun(subject)
     );
     let finding = Finding::new(Kind::UpdateUnused, "", &operation.position, message);
-    Some((finding.repaired_by([Repair::entry("update", call)]), names))
+    Some((
+        finding.repaired_by([Repair::entry(ResourceKey::Update, call)]),
+        names,
+    ))
 }
 
 /// A custom method such as `:attach` does something else, whatever its HTTP method.
@@ -150,7 +156,7 @@ fn repeatable_create<'a>(subject: &Subject<'a>) -> Option<(Finding, Vec<&'a str>
     );
     let finding = Finding::new(Kind::UpdateUnused, "", &create.position, message);
     Some((
-        finding.repaired_by([Repair::entry("update", call)]),
+        finding.repaired_by([Repair::entry(ResourceKey::Update, call)]),
         taken_by(subject, create),
     ))
 }

@@ -8,6 +8,7 @@ use crate::fit::body::Body;
 use crate::model::{self, Literal, Reset, Validator};
 use crate::openapi::Method;
 use crate::source::Tree;
+use gen_input::mapping::keys::{ResourceKey, SettingsKey};
 use tfsdk_conventions::suggestion::Value;
 
 pub fn check(subject: &Subject<'_>) -> Vec<Finding> {
@@ -28,7 +29,10 @@ pub fn check(subject: &Subject<'_>) -> Vec<Finding> {
         &subject.position(&subject.sent),
         message,
     )
-    .repaired_by([Repair::entry("attributes", Value::object(settings))])
+    .repaired_by([Repair::entry(
+        ResourceKey::Attributes,
+        Value::object(settings),
+    )])
     .with_outcomes(
         "the provider sends none of these defaults, and users must set those that the API requires",
         "an omitted or removed argument is set to the document's default",
@@ -49,7 +53,7 @@ fn sends_default_text(member: &Member<'_>) -> bool {
     let attribute = member.attribute;
     let default = match attribute.effective_reset() {
         Some(Reset::To(default)) => Some(&**default),
-        _ if attribute.has_mapped("default") => None,
+        _ if attribute.has_mapped(SettingsKey::Default) => None,
         _ => attribute.default.as_ref(),
     };
     let mut validators = attribute.validators.iter();

@@ -10,6 +10,7 @@ use crate::lexicon::split;
 use crate::model::{self, Resource};
 use crate::naming::{fold, singular};
 use crate::openapi::{Location, Method, Operation};
+use gen_input::mapping::keys::ResourceKey;
 use tfsdk_conventions::suggestion::Value;
 use tfsdk_conventions::{Template, envelope};
 
@@ -284,6 +285,9 @@ impl Write<'_> {
             ("call", self.operation.call().into()),
             ("body", body),
         ];
-        Some(Repair::entry("then", Value::list([Value::object(request)])))
+        Some(Repair::entry(
+            ResourceKey::Then,
+            Value::list([Value::object(request)]),
+        ))
     }
 }

@@ -7,6 +7,7 @@ use crate::audit::{Finding, Kind, Repair};
 use crate::fit::{Role, is_described};
 use crate::lexicon::{first_sentence, split, writes};
 use crate::model::{self, Attribute, Method};
+use gen_input::mapping::keys::ResourceKey;
 use tfsdk_conventions::id;
 use tfsdk_conventions::suggestion::Value;
 
@@ -64,7 +65,10 @@ fn shared_list(subject: &Subject<'_>) -> Option<Finding> {
             Value::object([("own", "listed".into()), ("order", order)]),
         )
     });
-    Some(finding.repaired_by([Repair::entry("attributes", Value::object(settings))]))
+    Some(finding.repaired_by([Repair::entry(
+        ResourceKey::Attributes,
+        Value::object(settings),
+    )]))
 }
 
 fn has_named_elements(list: &Attribute) -> bool {

@@ -9,6 +9,7 @@ use crate::lexicon::deletion::{Actions, Mention};
 use crate::lexicon::states::{self, Endings, State, States};
 use crate::model::{self, Literal, Presence, Sign};
 use crate::source::Position;
+use gen_input::mapping::keys::ResourceKey;
 use tfsdk_conventions::id;
 use tfsdk_conventions::suggestion::Value;
 
@@ -126,7 +127,7 @@ fn gone(subject: &Subject<'_>, status: &Status<'_>) -> Option<Finding> {
         ("values", Value::list(values)),
     ]);
     let finding = Finding::new(Kind::StateGone, "", &status.position, message);
-    Some(finding.repaired_by([Repair::entry("soft_delete", sign)]))
+    Some(finding.repaired_by([Repair::entry(ResourceKey::SoftDelete, sign)]))
 }
 
 /// The delete is described as setting a flag that the read returns, and that nothing else sets or resets.
@@ -160,5 +161,5 @@ fn flagged(subject: &Subject<'_>) -> Option<Finding> {
         ("values", Value::list([value])),
     ]);
     let finding = Finding::new(Kind::StateGone, "", &delete.position, message);
-    Some(finding.repaired_by([Repair::entry("soft_delete", sign)]))
+    Some(finding.repaired_by([Repair::entry(ResourceKey::SoftDelete, sign)]))
 }

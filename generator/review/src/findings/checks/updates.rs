@@ -9,6 +9,7 @@ use crate::fit::body::Body;
 use crate::lexicon::{has_phrase, sentences};
 use crate::model::{self, Presence, Sent};
 use crate::source::{Pointer, Tree};
+use gen_input::mapping::keys::{ResourceKey, SettingsKey};
 use std::collections::BTreeSet;
 use tfsdk_conventions::suggestion::Value;
 
@@ -31,7 +32,7 @@ fn is_updated(member: &Member<'_>) -> bool {
         !one.replaces
             && one.replaces_when.is_empty()
             && one.sent == Sent::Always
-            && !one.has_mapped("replace")
+            && !one.has_mapped(SettingsKey::Replace)
     };
     member.is_sent_argument() && member.is_single() && member.chain().all(is_in_place)
 }
@@ -46,7 +47,7 @@ fn immutable(subject: &Subject<'_>, member: &Member<'_>) -> Option<Finding> {
     );
     let position = subject.position(&member.in_request(subject.api, &subject.sent));
     let finding = Finding::new(Kind::UpdateRefused, address, &position, message);
-    Some(finding.repaired_by([Repair::rule(&[address], "replace", true)]))
+    Some(finding.repaired_by([Repair::rule(&[address], SettingsKey::Replace, true)]))
 }
 
 /// The update's own description names arguments that it cannot change, or the only ones that it can.
@@ -81,7 +82,7 @@ fn excluded(subject: &Subject<'_>, update: Step<'_>, updated: &[&Member<'_>]) ->
         &update.documented.position,
         message,
     );
-    Some(finding.repaired_by([Repair::rule(&fixed, "replace", true)]))
+    Some(finding.repaired_by([Repair::rule(&fixed, SettingsKey::Replace, true)]))
 }
 
 /// A `PUT` sends the whole object, also under the media type of a JSON Patch.
@@ -93,7 +94,10 @@ fn object_as_patch(update: Step<'_>) -> Option<Finding> {
         "`{}` takes a JSON Patch, and the whole object is sent",
         update.documented.call()
     );
-    let repair = Repair::entry("update", Value::object([("body", "json_patch".into())]));
+    let repair = Repair::entry(
+        ResourceKey::Update,
+        Value::object([("body", "json_patch".into())]),
+    );
     Some(
         Finding::new(
             Kind::BodyType,
@@ -160,7 +164,7 @@ fn unpatched(subject: &Subject<'_>, update: Step<'_>, updated: &[&Member<'_>]) -
         &update.documented.position,
         message,
     );
-    Some(finding.repaired_by([Repair::rule(&others, "replace", true)]))
+    Some(finding.repaired_by([Repair::rule(&others, SettingsKey::Replace, true)]))
 }
 
 /// The start of each path in a pattern such as `^(/name|/order/number)$`; none for any other kind of pattern.

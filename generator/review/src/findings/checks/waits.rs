@@ -11,6 +11,7 @@ use crate::lexicon::states::{self, Endings, State, States};
 use crate::model::{Fact, LifeStep, Presence, Sign, Wait};
 use crate::openapi::{Method, Schema};
 use crate::source::Tree;
+use gen_input::mapping::keys::ResourceKey;
 use tfsdk_conventions::suggestion::Value;
 
 const NO_WAIT: &str = "an apply may end before the object is usable, and a failure goes unnoticed";
@@ -292,8 +293,11 @@ fn wait_for(subject: &Subject<'_>, status: &Status<'_>, busy: &[&str]) -> Option
     }
     let own = Value::object(own);
     Some(match others.is_empty() {
-        true => Repair::entry("wait", own),
-        false => Repair::entry("wait", Value::list([own].into_iter().chain(others))),
+        true => Repair::entry(ResourceKey::Wait, own),
+        false => Repair::entry(
+            ResourceKey::Wait,
+            Value::list([own].into_iter().chain(others)),
+        ),
     })
 }
 
@@ -311,7 +315,9 @@ fn unawaited_delete(subject: &Subject<'_>) -> Option<Finding> {
         delete.call()
     );
     let wait = Value::object([("after", Value::list(["delete"]))]);
-    let repair = waits.is_empty().then(|| Repair::entry("wait", wait));
+    let repair = waits
+        .is_empty()
+        .then(|| Repair::entry(ResourceKey::Wait, wait));
     Some(
         Finding::new(Kind::StateUnawaited, "delete", &delete.position, message).repaired_by(repair),
     )

@@ -9,6 +9,7 @@
 use super::Proposals;
 use crate::body;
 use crate::fix::derive::{self, Fix};
+use gen_input::mapping::keys::AttributeKey;
 use gen_model::model::{Attribute, Fact};
 use gen_search::tree;
 use serde_json::json;
@@ -60,7 +61,7 @@ impl Proposals<'_> {
                     .any(|holder| pointer(attribute).starts_with(&pointer(holder))),
             };
             if attribute.is(Fact::MappedFrom)
-                && !attribute.has_mapped("undocumented")
+                && !attribute.has_mapped(AttributeKey::Undocumented)
                 && !is_read_by_source
             {
                 fix = with_declaration(fix, name, attribute);
@@ -96,7 +97,7 @@ fn with_declaration(mut fix: Fix, name: &str, attribute: &Attribute) -> Fix {
     for (key, value) in keys.as_object().into_iter().flatten() {
         let is_redundant = match key.as_str() {
             "from" => true,
-            "to" => value.as_str() == Some(name) || attribute.has_mapped("to"),
+            "to" => value.as_str() == Some(name) || attribute.has_mapped(AttributeKey::To),
             _ => false,
         };
         if !is_redundant {

@@ -15,6 +15,7 @@ use super::{Previous, role};
 use crate::diagnostic::{Code, Diagnostic, Sink};
 use crate::lower::selection::extent;
 use crate::mapping::Mapping;
+use crate::mapping::keys::BlockKey;
 use crate::model::{Operation, Provider, Resource};
 use crate::openapi::Api;
 use std::collections::BTreeSet;
@@ -108,7 +109,6 @@ fn removed_operations<'a>(
 
 /// The create, read, update, delete and list, each with its mapping key.
 fn operations(resource: &Resource) -> impl Iterator<Item = (&'static str, &Operation)> {
-    let lifecycle =
-        role::calls(&resource.operations).map(|(role, call)| (role::mapping_key(role), call));
+    let lifecycle = role::calls(&resource.operations).map(|(role, call)| (role.key().name(), call));
     lifecycle.chain(resource.operations.list.iter().map(|call| ("list", call)))
 }

@@ -16,6 +16,7 @@ use super::{Merge, Usage, validators};
 use crate::lower::locked::body::is_sent;
 use crate::lower::locked::place::Place;
 use crate::lower::locked::spelling::properties;
+use crate::mapping::keys::SettingsKey;
 use crate::model::{Attribute, AttributeMap, Presence, Sent};
 
 /// What remains of a locked attribute that matches no inferred one. `None` if the mapping or the API has removed it.
@@ -68,8 +69,9 @@ pub fn if_working(
         retained.sent = Sent::OnCreate;
     }
     // Lowering has not seen this attribute, so the mapping's `sensitive` and a new `format: password` are applied here.
-    let is_password =
-        retained.kind.is_text() && place.is_password() && !retained.is_sensitivity_mapped();
+    let is_password = retained.kind.is_text()
+        && place.is_password()
+        && !retained.has_mapped(SettingsKey::Sensitive);
     if hidden == Hidden::Value || is_password {
         (retained.sensitive, retained.example) = (true, None);
     }

@@ -6,28 +6,28 @@
 //! | `unwrap` | Those of any request |
 //! | `variants` | The requests, or the types and presence of attributes |
 
-use crate::lower::locked::role::{self, Role};
+use super::Line;
+use crate::fit::Role;
+use crate::mapping::keys::{BlockKey, ResourceKey};
 use std::collections::BTreeSet;
 
-/// The keys that may add, remove or reshape any attribute. `further reads` stands for a list of operations under a key
-/// such as `read`, and `templates` for the entry's body templates.
-const RESHAPING: [&str; 6] = [
-    "element",
-    "etag",
-    "extensions",
-    "further reads",
-    "templates",
-    "variants",
+/// The keys that may add, remove or reshape any attribute.
+const RESHAPING: [Line; 6] = [
+    Line::Key(ResourceKey::Element),
+    Line::Key(ResourceKey::Etag),
+    Line::Extensions,
+    Line::FurtherReads,
+    Line::Templates,
+    Line::Key(ResourceKey::Variants),
 ];
 
-/// The keys that apply to every request of a type. `shared parameters` stands for the mapping's top-level `parameters`
-/// and the provider's query parameters and headers.
-const REQUEST_KEYS: [&str; 5] = [
-    "defaults.unwrap",
-    "parameters",
-    "shared parameters",
-    "undocumented",
-    "unwrap",
+/// The keys that apply to every request of a type.
+const REQUEST_KEYS: [Line; 5] = [
+    Line::DefaultUnwrap,
+    Line::Key(ResourceKey::Parameters),
+    Line::SharedParameters,
+    Line::Key(ResourceKey::Undocumented),
+    Line::Key(ResourceKey::Unwrap),
 ];
 
 /// The keys that are new, edited or removed, by the names that [`super::Digests`] gives them.
@@ -39,17 +39,17 @@ impl Changed {
         self.0.is_empty()
     }
 
-    pub fn has(&self, key: &str) -> bool {
-        self.0.contains(key)
+    pub fn has(&self, line: impl Into<Line>) -> bool {
+        self.0.contains(line.into().name())
     }
 
-    pub fn has_any(&self, keys: &[&str]) -> bool {
-        keys.iter().any(|key| self.has(key))
+    pub fn has_any(&self, lines: &[Line]) -> bool {
+        lines.iter().any(|line| self.has(*line))
     }
 
     /// Treats `key` as changed, so that the lock keeps none of its decisions.
-    pub fn insert(&mut self, key: &str) {
-        self.0.insert(key.to_owned());
+    pub fn insert(&mut self, key: ResourceKey) {
+        self.0.insert(key.name().to_owned());
     }
 
     pub fn reshapes(&self) -> bool {
@@ -57,10 +57,13 @@ impl Changed {
     }
 
     pub fn affects_request(&self, role: Role) -> bool {
-        self.reshapes() || self.has_any(&REQUEST_KEYS) || self.has(role::mapping_key(role))
+        self.reshapes() || self.has_any(&REQUEST_KEYS) || self.has(role.key())
     }
 
     pub fn affects_follow_ups(&self) -> bool {
-        self.has_any(&["then", "members"])
+        self.has_any(&[
+            Line::Key(ResourceKey::Then),
+            Line::Key(ResourceKey::Members),
+        ])
     }
 }

@@ -9,9 +9,12 @@
 //! read            none: it only names an operation, and the locked model has that operation anyway
 //! ```
 
-use super::{Changed, is_ignored};
+use super::{Changed, Line, is_ignored};
 use crate::infer;
 use crate::lower::context::Context;
+use crate::mapping::keys::{
+    ACTION, BlockKey, CallKey, DATA_SOURCE, EphemeralKey, RESOURCE, ResourceKey, Trait,
+};
 use crate::mapping::{
     AttributeMapping, Collections, Mapping, ParameterPlace, ResourceMapping, ServerDefaults,
 };
@@ -20,52 +23,6 @@ use crate::model::{Fact, Reason, Resource};
 use crate::openapi::Method;
 use crate::source::{Position, Tree};
 use std::collections::BTreeMap;
-
-/// The keys of an entry that decide something which the lock would otherwise keep. They need a digest, because the
-/// locked model does not show whether the mapping or inference has decided.
-const RECORDED: [&str; 22] = [
-    "cookies",
-    "data_sources",
-    "element",
-    "etag",
-    "find",
-    "headers",
-    "id",
-    "members",
-    "pagination",
-    "parameters",
-    "query",
-    "relations",
-    "skip",
-    "soft_delete",
-    "then",
-    "timeouts",
-    "undocumented",
-    "unwrap",
-    "variants",
-    "wait",
-    "wrap",
-    "body",
-];
-
-/// The keys that do not apply to a resource's data sources.
-const WRITE_KEYS: [&str; 12] = [
-    "create",
-    "defaults.timeouts",
-    "delete",
-    "etag",
-    "find",
-    "members",
-    "relations",
-    "skip",
-    "then",
-    "timeouts",
-    "update",
-    "wait",
-];
-
-/// The keys that describe one operation.
-const OPERATION_KEYS: [&str; 6] = ["create", "read", "update", "delete", "list", "open"];
 
 /// The digest of each key's value.
 #[derive(Debug, Default)]
@@ -81,7 +38,7 @@ impl Digests {
     ) -> Self {
         let mut digests = Self::of_entry(context, entry.map(|entry| &entry.position));
         if resource.operations.delete.is_none() && has_ignored_delete(context, resource) {
-            digests.add("ignore", "delete");
+            digests.add(Line::IgnoredDelete, "delete");
         }
         digests
     }
@@ -93,7 +50,8 @@ impl Digests {
         let mut digests = Self::of_entry(context, entry.map(|entry| &entry.position));
         digests
             .0
-            .retain(|key, _| !WRITE_KEYS.contains(&key.as_str()));
+            .retain(|key, _| !RESOURCE.has(key, Trait::OfWrites));
+        digests.0.remove(Line::DefaultTimeouts.name());
 
         let mut arguments = Vec::new();
         for (address, settings) in entry.into_iter().flat_map(|entry| &entry.attributes) {
@@ -104,17 +62,17 @@ impl Digests {
                 ));
             }
         }
-        digests.add_all("attributes", arguments.iter());
+        digests.add_all(Line::Key(ResourceKey::Attributes), arguments.iter());
         let lookups = mapping.default_lookups();
         digests.add_all(
-            "defaults.data_sources",
+            Line::DefaultDataSources,
             lookups.iter().map(|lookup| &lookup.value),
         );
         let rules = mapping
             .rules
             .iter()
             .filter(|rule| removes_or_renames(&rule.settings));
-        digests.add_all("rules", rules.map(|rule| &rule.selector));
+        digests.add_all(Line::Rules, rules.map(|rule| &rule.selector));
         digests
     }
 
@@ -133,7 +91,7 @@ impl Digests {
         digests.add_defaults(context);
         let no_exceptions = &[];
         digests.set_parameters(context.mapping, no_exceptions);
-        digests.add_all("extensions", context.mapping.extensions.iter());
+        digests.add_all(Line::Extensions, context.mapping.extensions.iter());
         digests
     }
 
@@ -145,17 +103,17 @@ impl Digests {
             if let Some(template) = body_template(key, value) {
                 templates.push(format!("{key} {}", template.in_order().to_json()));
             }
-            let describes_operation = OPERATION_KEYS.contains(&key);
+            let describes_operation = is_operation(key);
             match value {
                 // `read: [getTeam, getQuota]` lists further reads, which add attributes.
-                Tree::Array(_) if describes_operation => self.add("further reads", &text),
+                Tree::Array(_) if describes_operation => self.add(Line::FurtherReads, &text),
                 _ if describes_operation && only_names_operation(value) => {}
-                _ if describes_operation || RECORDED.contains(&key) => self.add(key, &text),
+                _ if describes_operation || overrules_lock(key) => self.add_named(key, &text),
                 _ => {}
             }
         }
         templates.sort();
-        self.add_all("templates", templates.iter());
+        self.add_all(Line::Templates, templates.iter());
     }
 
     /// Adds the mapping's `defaults`, where they differ from the built-in ones.
@@ -163,11 +121,11 @@ impl Digests {
         let defaults = &context.mapping.defaults;
         if defaults.collections != Collections::default() {
             let Collections { arrays, unique } = defaults.collections;
-            self.add("defaults.order", &format!("{arrays:?} {unique:?}"));
+            self.add(Line::DefaultOrder, &format!("{arrays:?} {unique:?}"));
         }
         if defaults.server_defaults != ServerDefaults::default() {
             self.add(
-                "defaults.server_defaults",
+                Line::ServerDefaults,
                 &format!("{:?}", defaults.server_defaults),
             );
         }
@@ -178,9 +136,9 @@ impl Digests {
                 .keys()
                 .map(|step| step.as_str().to_owned()),
         );
-        self.add_all("defaults.timeouts", timed_steps.iter());
+        self.add_all(Line::DefaultTimeouts, timed_steps.iter());
         if let Some(envelope) = &context.api.envelope {
-            self.add("defaults.unwrap", &format!("{envelope:?}"));
+            self.add(Line::DefaultUnwrap, &format!("{envelope:?}"));
         }
     }
 
@@ -199,11 +157,11 @@ impl Digests {
         };
         let shared = mapping.parameters.iter().map(|parameter| &parameter.value);
         let shared = shared.chain([Query, Header].into_iter().flat_map(of_provider));
-        self.0.remove("shared parameters");
-        self.add_all("shared parameters", shared);
-        self.0.remove("provider.parameters");
+        self.0.remove(Line::SharedParameters.name());
+        self.add_all(Line::SharedParameters, shared);
+        self.0.remove(Line::ProviderParameters.name());
         self.add_all(
-            "provider.parameters",
+            Line::ProviderParameters,
             [Path, Query, Body, Header]
                 .into_iter()
                 .flat_map(of_provider),
@@ -216,8 +174,8 @@ impl Digests {
         Self(digests.unwrap_or_default())
     }
 
-    pub fn has(&self, key: &str) -> bool {
-        self.0.contains_key(key)
+    pub fn has(&self, line: impl Into<Line>) -> bool {
+        self.0.contains_key(line.into().name())
     }
 
     /// Without recorded digests, the mapping is taken to be the one that the lock was written for.
@@ -231,17 +189,21 @@ impl Digests {
         Changed(changed.cloned().collect())
     }
 
-    fn add(&mut self, key: &str, text: &str) {
+    fn add(&mut self, line: Line, text: &str) {
+        self.add_named(line.name(), text);
+    }
+
+    fn add_named(&mut self, key: &str, text: &str) {
         // `"/a/b"` and `"a.b"` are the same property path, so they get the same digest.
         let text = text.replace("\"/", "\"").replace('/', ".");
         let digest = format!("{:08x}", crc32fast::hash(text.as_bytes()));
         self.0.insert(key.to_owned(), digest);
     }
 
-    fn add_all<'v>(&mut self, key: &str, values: impl Iterator<Item = &'v String>) {
+    fn add_all<'v>(&mut self, line: Line, values: impl Iterator<Item = &'v String>) {
         let values = Vec::from_iter(values.map(String::as_str));
         if !values.is_empty() {
-            self.add(key, &values.join("\n"));
+            self.add(line, &values.join("\n"));
         }
     }
 
@@ -253,11 +215,28 @@ impl Digests {
     }
 }
 
+/// Whether the key of an entry describes one of its main operations.
+fn is_operation(name: &str) -> bool {
+    use ResourceKey::{Create, Delete, List, Read, Update};
+    matches!(
+        ResourceKey::named(name),
+        Some(Create | Read | Update | Delete | List)
+    ) || name == EphemeralKey::Open.name()
+}
+
+/// The locked model does not show whether the mapping or inference has decided what such a key decides.
+fn overrules_lock(name: &str) -> bool {
+    [RESOURCE, DATA_SOURCE, ACTION]
+        .iter()
+        .any(|block| block.has(name, Trait::OverrulesLock))
+}
+
 /// The body template in the value of an entry's `key`. A plain word, as in `body: changed`, is a style and no template.
 fn body_template<'t>(key: &str, value: &'t Tree) -> Option<&'t Tree> {
+    let body_key = CallKey::Body.name();
     let body = match key {
-        "body" => value,
-        _ if OPERATION_KEYS.contains(&key) => value.get("body")?,
+        _ if key == body_key => value,
+        _ if is_operation(key) => value.get(body_key)?,
         _ => return None,
     };
     let is_style = body.as_str().is_some_and(|word| !word.contains('{'));
@@ -265,7 +244,9 @@ fn body_template<'t>(key: &str, value: &'t Tree) -> Option<&'t Tree> {
 }
 
 fn only_names_operation(step: &Tree) -> bool {
-    step.members().iter().all(|(key, _)| &**key == "call")
+    step.members()
+        .iter()
+        .all(|(key, _)| &**key == CallKey::Call.name())
 }
 
 fn removes_or_renames(settings: &AttributeMapping) -> bool {

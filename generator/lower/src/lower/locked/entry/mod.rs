@@ -12,9 +12,11 @@
 
 mod changed;
 mod digests;
+mod line;
 
 pub use changed::Changed;
 pub use digests::Digests;
+pub use line::Line;
 
 use super::without_prefix;
 use crate::infer::Proposal;

@@ -9,7 +9,7 @@
 
 use super::mend;
 use crate::fit::{Fault, Misfit, Role};
-use crate::lower::locked::role;
+use crate::mapping::keys::ResourceKey;
 use crate::model::{AttributeMap, Operation};
 use std::collections::BTreeSet;
 
@@ -81,7 +81,7 @@ impl Concessions {
     }
 
     /// The mapping keys that govern the conceded requests. The merge treats them as changed.
-    pub fn mapping_keys(&self) -> impl Iterator<Item = &'static str> {
-        self.requests.iter().copied().map(role::mapping_key)
+    pub fn mapping_keys(&self) -> impl Iterator<Item = ResourceKey> {
+        self.requests.iter().copied().map(Role::key)
     }
 }

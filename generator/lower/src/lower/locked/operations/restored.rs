@@ -14,7 +14,9 @@
 use super::{LockedResource, have_same_operations, reasons};
 use crate::infer::{self, Proposal, safety};
 use crate::lower::locked::entry::Digests;
+use crate::lower::locked::entry::Line;
 use crate::mapping::ResourceMapping;
+use crate::mapping::keys::ResourceKey;
 use crate::model::{Fact, Operation, Topic};
 use crate::openapi::Api;
 use tfsdk_conventions::Template;
@@ -95,7 +97,7 @@ impl LockedResource<'_> {
         }
         // If the mapping made the list the read, no reason about the read says so. But the lock has a digest of each
         // key that the mapping's entry had, such as `read`.
-        if Digests::recorded(&self.resource.reasons).has("read") {
+        if Digests::recorded(&self.resource.reasons).has(ResourceKey::Read) {
             return;
         }
         let Some(list) = self.locked_operation(Topic::READ, Some(read), restored.list) else {
@@ -145,7 +147,8 @@ impl LockedResource<'_> {
             .any(|(_, entry)| entry.on_destroy.is_some() || entry.delete.is_some());
         let recorded_keys = Digests::recorded(&self.resource.reasons);
         // If `skip` or `ignore` removed the delete, the API had one, and removing that line must bring it back.
-        let was_excluded_by_mapping = recorded_keys.has("skip") || recorded_keys.has("ignore");
+        let was_excluded_by_mapping =
+            recorded_keys.has(ResourceKey::Skip) || recorded_keys.has(Line::IgnoredDelete);
         Fact::NoDelete.is_among(&self.resource.reasons) && !is_mapped && !was_excluded_by_mapping
     }
 }

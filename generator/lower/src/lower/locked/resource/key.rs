@@ -13,6 +13,7 @@ use crate::infer;
 use crate::lower::locked::entry::Changed;
 use crate::lower::locked::place::Place;
 use crate::lower::locked::role::{self, Role};
+use crate::mapping::keys::{AttributeKey, ResourceKey};
 use crate::model::{Attribute, Fact, Operation, Presence, Resource, Sent};
 
 /// Where the key of the merged resource comes from.
@@ -41,9 +42,11 @@ impl Key {
     ) -> Self {
         // A read that searches a list identifies the object by the properties that it matches, so an edit of those
         // changes the key.
-        let has_new_list_match = changed.has("read") && has_other_list_match(locked, inferred);
+        let has_new_list_match =
+            changed.has(ResourceKey::Read) && has_other_list_match(locked, inferred);
         // `reshapes` is true after an edit that may change any attribute, such as one of `variants`.
-        let is_edited = changed.has("id") || has_new_list_match || is_renamed(locked, inferred);
+        let is_edited =
+            changed.has(ResourceKey::Id) || has_new_list_match || is_renamed(locked, inferred);
         if changed.reshapes() || is_edited {
             return Self::Mapped;
         }
@@ -65,7 +68,9 @@ fn is_renamed(locked: &Resource, inferred: &Resource) -> bool {
             .find(old)
             .zip(inferred.attributes.find(new));
         old != new
-            && pair.is_some_and(|(old, new)| old.wire == new.wire && new.has_mapped("rename"))
+            && pair.is_some_and(|(old, new)| {
+                old.wire == new.wire && new.has_mapped(AttributeKey::Rename)
+            })
     })
 }
 

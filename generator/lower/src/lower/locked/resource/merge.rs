@@ -18,11 +18,13 @@ use crate::lower::locked::attribute::{
     MappingControl, Merge, TypeMapping, Usage, moved_properties,
 };
 use crate::lower::locked::entry::Changed;
+use crate::lower::locked::entry::Line;
 use crate::lower::locked::fit::Concessions;
 use crate::lower::locked::index::is_same_call;
 use crate::lower::locked::place::Place;
 use crate::lower::locked::role;
 use crate::mapping::ResourceMapping;
+use crate::mapping::keys::ResourceKey;
 use crate::model::{Presence, Resource, Sent};
 use std::collections::BTreeSet;
 
@@ -91,13 +93,17 @@ pub fn merged(
     if let Some(follow_ups) = follow_ups {
         follow_ups.apply(&mut resource);
     }
-    if !changed.has("soft_delete") {
+    if !changed.has(ResourceKey::SoftDelete) {
         soft_delete::keep(locked, name, &mut resource, &place);
     }
-    if !changed.has("wait") {
+    if !changed.has(ResourceKey::Wait) {
         waits::keep(attempt, &mut resource);
     }
-    if !changed.has_any(&["timeouts", "wait", "defaults.timeouts"]) {
+    if !changed.has_any(&[
+        ResourceKey::Timeouts.into(),
+        ResourceKey::Wait.into(),
+        Line::DefaultTimeouts,
+    ]) {
         for (step, seconds) in &locked.waiting.timeouts {
             resource.waiting.timeouts.entry(*step).or_insert(*seconds);
         }
@@ -120,7 +126,7 @@ fn redefined_addresses(resources: [&Resource; 2], changed: &Changed, key: Key) -
         if key.is_overruled() {
             redefined.extend(resource.import.iter().cloned());
         }
-        if changed.has("provider.parameters") {
+        if changed.has(Line::ProviderParameters) {
             redefined.extend(resource.from_provider.keys().cloned());
         }
         if changed.affects_follow_ups() {

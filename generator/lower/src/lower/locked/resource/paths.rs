@@ -13,6 +13,7 @@ use crate::lower::locked::index::is_same_call;
 use crate::lower::locked::request::binding::{self, Binding};
 use crate::lower::locked::role;
 use crate::lower::reference::stated_path;
+use crate::mapping::keys::ResourceKey;
 use crate::mapping::{OperationMapping, ResourceMapping};
 use crate::model::{AttributeMap, Operation, Resource};
 use std::collections::BTreeMap;
@@ -112,7 +113,7 @@ pub fn state_locked_update(
     let update = attempt.locked.operations.update.as_ref()?;
     let documented = subject.context.operation(subject.proposal.update)?;
     let last = binding::of(update).pop()?;
-    if documented.call() != update.call() || changed.has("update") {
+    if documented.call() != update.call() || changed.has(ResourceKey::Update) {
         return None;
     }
     let (parameter, attribute) = (last.slot.name, last.attribute?);

@@ -12,6 +12,7 @@ use super::paths;
 use crate::lower::locked::attribute::RequestNeeds;
 use crate::lower::locked::entry::Changed;
 use crate::lower::locked::role::{self, Role};
+use crate::mapping::keys::ResourceKey;
 use crate::model::{Operation, Resource, Told};
 use std::collections::BTreeSet;
 
@@ -57,7 +58,7 @@ fn restore_key(attempt: Attempt<'_>, resource: &mut Resource, changed: &Changed)
     // `find` searches an object whose id is unknown. The inferred search stays if it gives the locked key.
     // `import` lists the attributes of the key.
     let finds_locked_key = resource.find.is_some() && resource.import == locked.import;
-    if !changed.has("find") && !finds_locked_key {
+    if !changed.has(ResourceKey::Find) && !finds_locked_key {
         let is_documented = |call: &Operation| !attempt.lock.index.all(call).is_empty();
         resource.find = locked.find.clone().filter(is_documented);
     }

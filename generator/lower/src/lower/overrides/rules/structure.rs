@@ -39,7 +39,8 @@ impl Settings<'_> {
     /// the attributes are first lowered without these keys.
     pub fn reshape(&self, shapes: &Shapes, mut scope: Scope) -> Scope {
         let rules = self.rules.iter().map(|one| one.rule);
-        let rules = rules.filter(|one| shapes_the_tree(&one.settings) || one.settings.order.is_some());
+        let rules =
+            rules.filter(|one| shapes_the_tree(&one.settings) || one.settings.order.is_some());
         let rules = Vec::from_iter(rules);
         if rules.is_empty() {
             return scope;

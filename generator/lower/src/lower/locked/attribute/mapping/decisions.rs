@@ -10,6 +10,7 @@
 //! ```
 
 use crate::lower::decided;
+use crate::mapping::keys::{AttributeKey, BlockKey, SettingsKey};
 use crate::model::data::VendorExtension;
 use crate::model::{Attribute, Fact, Presence, Reason};
 use std::collections::BTreeSet;
@@ -77,28 +78,53 @@ impl MappedDecisions {
     }
 
     /// The decisions that one key of an attribute's entry makes.
-    fn of_key(key: &str) -> Self {
+    fn of_key(name: &str) -> Self {
+        let own = AttributeKey::named(name).map(Self::of_attribute_key);
+        let setting = || SettingsKey::named(name).map(Self::of_setting);
+        // A lock may have a key that no longer exists.
+        own.or_else(setting).unwrap_or(Self::ALL)
+    }
+
+    fn of_attribute_key(key: AttributeKey) -> Self {
+        use AttributeKey as Key;
         let mut mapped = Self::default();
         match key {
             // These change none of the decisions, or are handled elsewhere.
-            "description" | "deprecated" | "example" | "ignore" | "block" | "inferred"
-            | "kept_by" => {}
-            "rename" => mapped.name = true,
+            Key::Block | Key::Inferred | Key::KeptBy => {}
+            Key::Rename => mapped.name = true,
             // Another property may have another type.
-            "from" | "to" => (mapped.location, mapped.kind) = (true, true),
-            "read" => (mapped.location, mapped.presence) = (true, true),
-            "type" => (mapped.kind, mapped.equality) = (true, true),
-            "order" | "own" => (mapped.list_or_set, mapped.equality) = (true, true),
-            "required" | "optional" | "default" | "clear" | "stable" | "volatile" => {
-                mapped.presence = true;
-            }
-            "computed" => (mapped.presence, mapped.replacement) = (true, true),
-            "replace" => mapped.replacement = true,
-            "sensitive" => mapped.sensitivity = true,
-            "equal" => mapped.equality = true,
-            "validate" => mapped.validators = true,
-            // Any other key may affect everything.
-            _ => mapped = Self::ALL,
+            Key::From | Key::To => (mapped.location, mapped.kind) = (true, true),
+            Key::Own => (mapped.list_or_set, mapped.equality) = (true, true),
+            Key::RenameFrom
+            | Key::Extra
+            | Key::Undocumented
+            | Key::Version
+            | Key::Variants
+            | Key::MaxDepth => mapped = Self::ALL,
+        }
+        mapped
+    }
+
+    fn of_setting(key: SettingsKey) -> Self {
+        use SettingsKey as Key;
+        let mut mapped = Self::default();
+        match key {
+            Key::Description | Key::Deprecated | Key::Example | Key::Ignore => {}
+            Key::Read => (mapped.location, mapped.presence) = (true, true),
+            Key::Type => (mapped.kind, mapped.equality) = (true, true),
+            Key::Order => (mapped.list_or_set, mapped.equality) = (true, true),
+            Key::Required
+            | Key::Optional
+            | Key::Default
+            | Key::Clear
+            | Key::Stable
+            | Key::Volatile => mapped.presence = true,
+            Key::Computed => (mapped.presence, mapped.replacement) = (true, true),
+            Key::Replace => mapped.replacement = true,
+            Key::Sensitive => mapped.sensitivity = true,
+            Key::Equal => mapped.equality = true,
+            Key::Validate => mapped.validators = true,
+            Key::Const | Key::Hide | Key::WriteOnly => mapped = Self::ALL,
         }
         mapped
     }

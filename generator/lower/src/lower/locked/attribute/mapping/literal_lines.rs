@@ -17,6 +17,7 @@ use crate::compare::equivalence;
 use crate::lower::locked::body::{is_sent, request_pointer};
 use crate::lower::overrides::retype;
 use crate::lower::overrides::settings::make_computed;
+use crate::mapping::keys::{AttributeKey, SettingsKey};
 use crate::mapping::{Container, Typed};
 use crate::model::{Attribute, AttributeMap, Attributes, Fact, Kind, Presence, Resource};
 
@@ -74,7 +75,7 @@ pub fn keep(locked_object: &AttributeMap, inferred_object: &mut Attributes) {
 /// The inferred attribute as the literal meaning gives it. `None` if the author has changed the line's keys, or if the
 /// lock shows no literal meaning.
 fn with_literal_meaning(locked: &Attribute, inferred: &Attribute) -> Option<Attribute> {
-    if !locked.mapped_keys().eq(inferred.mapped_keys()) || inferred.has_mapped("to") {
+    if !locked.mapped_keys().eq(inferred.mapped_keys()) || inferred.has_mapped(AttributeKey::To) {
         return None;
     }
     let mut literal = inferred.clone();
@@ -99,10 +100,13 @@ fn with_literal_meaning(locked: &Attribute, inferred: &Attribute) -> Option<Attr
 /// Whether the lock has the first literal meaning: `size: {from: actual_size}` made `size` computed, because
 /// `actual_size` is read-only. `wire` is an attribute's property in responses.
 fn was_computed_by_from(locked: &Attribute, inferred: &Attribute) -> bool {
-    let states_presence = ["computed", "optional", "required", "default"]
-        .iter()
-        .any(|key| inferred.has_mapped(key));
-    inferred.has_mapped("from")
+    let states_presence = inferred.has_any_mapped(&[
+        &SettingsKey::Computed,
+        &SettingsKey::Optional,
+        &SettingsKey::Required,
+        &SettingsKey::Default,
+    ]);
+    inferred.has_mapped(AttributeKey::From)
         && locked.wire == inferred.wire
         && !states_presence
         && locked.presence == Presence::Computed
@@ -112,9 +116,10 @@ fn was_computed_by_from(locked: &Attribute, inferred: &Attribute) -> bool {
 /// Whether the lock has the second literal meaning: `owner_id: {undocumented: true}` was read from `owner_id`, although
 /// responses have it at `owner.id`. An empty `sent_at` means that requests and responses have the same path.
 fn was_read_where_sent(locked: &Attribute, inferred: &Attribute) -> bool {
-    let is_undocumented = inferred.is(Fact::MappedSchema) && inferred.has_mapped("undocumented");
+    let is_undocumented =
+        inferred.is(Fact::MappedSchema) && inferred.has_mapped(AttributeKey::Undocumented);
     is_undocumented
-        && !inferred.has_mapped("from")
+        && !inferred.has_mapped(AttributeKey::From)
         && locked.sent_at.is_empty()
         && locked.wire != inferred.wire
         && request_pointer(locked) == request_pointer(inferred)
@@ -122,8 +127,8 @@ fn was_read_where_sent(locked: &Attribute, inferred: &Attribute) -> bool {
 
 /// Whether the lock has a set under an unchanged `order`, and the elements still allow one.
 fn was_ordered_set(locked: &Attribute, inferred: &Attribute) -> bool {
-    inferred.has_mapped("order")
-        && !inferred.has_mapped("type")
+    inferred.has_mapped(SettingsKey::Order)
+        && !inferred.has_mapped(SettingsKey::Type)
         && matches!(locked.kind, Kind::Set(_))
         && locked.equality == inferred.equality
         && retype::fits(inferred, Typed::Many(Container::Set, None))

@@ -31,6 +31,8 @@ pub use moved::moved_properties;
 pub use settings::with_mapped_settings;
 
 use crate::lower::locked::entry::Changed;
+use crate::lower::locked::entry::Line;
+use crate::mapping::keys::ResourceKey;
 use crate::model::Attribute;
 use std::collections::BTreeSet;
 
@@ -59,7 +61,7 @@ impl MappingControl<'_> {
 
     /// Whether an edit decides the validators that relate attributes, such as `ConflictsWith`.
     pub fn decides_relations(&self) -> bool {
-        self.redefines_all() || self.edited_keys.has("relations")
+        self.redefines_all() || self.edited_keys.has(ResourceKey::Relations)
     }
 
     /// The decisions about the attribute at the locked `address` that the lock must not keep.
@@ -71,8 +73,8 @@ impl MappingControl<'_> {
     ) -> MappedDecisions {
         // The mapping's `defaults` apply to every attribute.
         let mut decisions = MappedDecisions {
-            list_or_set: self.edited_keys.has("defaults.order"),
-            presence: self.edited_keys.has("defaults.server_defaults"),
+            list_or_set: self.edited_keys.has(Line::DefaultOrder),
+            presence: self.edited_keys.has(Line::ServerDefaults),
             ..MappedDecisions::default()
         };
         // `inferred` lacks the keys of a pending entry, which would look as if the author had removed them.

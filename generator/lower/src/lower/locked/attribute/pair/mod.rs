@@ -24,6 +24,7 @@ use super::{Merge, Renames, Usage, reasons, retained};
 use crate::compare::equivalence;
 use crate::lower::locked::body::Body;
 use crate::lower::locked::place::Place;
+use crate::mapping::keys::{AttributeKey, SettingsKey};
 use crate::model::{Attribute, Returned, Sent};
 use std::collections::BTreeSet;
 
@@ -108,9 +109,9 @@ impl Pair<'_> {
         // `to` also counts as a mapped location, but it only specifies where requests have the value. So `to` without
         // `from` or `read` counts only if the mapping decides the presence too, which the lock then leaves alone.
         let has_only_to = [self.locked, self.inferred].iter().all(|attribute| {
-            attribute.has_mapped("to")
-                && !attribute.has_mapped("from")
-                && !attribute.has_mapped("read")
+            attribute.has_mapped(AttributeKey::To)
+                && !attribute.has_mapped(AttributeKey::From)
+                && !attribute.has_mapped(SettingsKey::Read)
         });
         self.mapped.presence || !has_only_to
     }
