@@ -1,4 +1,4 @@
-//! The README's two commands share one build.
+//! The README's two commands share one build, and so do a provider's `cargo build` and `cargo test`.
 
 use std::collections::BTreeSet;
 
@@ -26,5 +26,15 @@ fn the_tests_compile_nothing_of_cargo_gen_again() {
     assert!(
         twice.is_empty(),
         "the tests enable further features of {twice:#?}; add them to `as-in-tests`"
+    );
+}
+
+#[test]
+fn the_tests_of_a_provider_compile_nothing_of_it_again() {
+    let provider = "--package=terraform-provider-prefect";
+    let twice = &packages(&format!("{provider} --edges=no-dev")) - &packages(provider);
+    assert!(
+        twice.is_empty(),
+        "the tests enable further features of {twice:#?}; enable them in sdk/tfsdk-rest/Cargo.toml"
     );
 }
