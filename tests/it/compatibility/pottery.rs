@@ -79,6 +79,9 @@ fn the_project_gives_the_same_provider_and_its_records_stay_fresh() {
         succeed(folder, "provider --sdk 0.1");
         succeed(folder, "install --mirror mirror");
     }
+    let manifest = fs::read_to_string(folder.join("crate/Cargo.toml")).expect("a manifest");
+    let required = format!("rust-version = {:?}", env!("CARGO_PKG_RUST_VERSION"));
+    assert!(manifest.contains(&required), "{manifest}");
     for file in ["mapping.yaml", "live.fixes.yaml", "live.record.yaml"] {
         let text = fs::read_to_string(folder.join(file)).expect(file);
         assert_eq!(text, read(&format!("pottery/{file}")));
