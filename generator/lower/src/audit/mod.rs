@@ -30,4 +30,10 @@ impl Audit<'_> {
         let found = CERTAIN.iter().flat_map(|check| check(&subject));
         found.filter(|finding| finding.is_certain).collect()
     }
+
+    /// The finding that the id of a new object has no known source. It also prints as a diagnostic.
+    pub fn missing_id(&self, type_name: &str, resource: &Resource) -> Option<Finding> {
+        let subject = Subject::new(self, type_name, resource, DEEPEST_KEY)?;
+        certain::key_sources::of_assigned_id(&subject)
+    }
 }

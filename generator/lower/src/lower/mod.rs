@@ -253,6 +253,7 @@ fn report(
         path_defaults::report_unused(provider, &mapping.provider, sink);
         data_source::report_unused_lookups(provider, mapping, sink);
         lint::twins::report(api, mapping, provider, sink);
+        lint::unidentified::report(api, mapping, provider, sink);
     }
     lint::report_deletes(provider, mapping, sink);
     lint::report(api, provider, mapping.lint, sink);

@@ -32,6 +32,9 @@ faults:
   - id: key.missing/id
     patch: {paths: {/kilns: {post: {responses: {"201": {content: {application/json: {schema: {$ref: null, type: object}}}}}}}}}
   - id: key.missing/id
+    repair: "resources: {kiln: {id: /Identifier}}"
+    patch: {paths: {/kilns: {post: {responses: {"201": {content: {application/json: {schema: {$ref: null, properties: {Identifier: *text}}}}}}}}}}
+  - id: key.missing/id
     mapping: {resources: {kiln: {then: [{when: create, call: "POST /makers/{id}/notify"}]}}}
     patch: &maker
       paths:

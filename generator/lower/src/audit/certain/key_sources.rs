@@ -1,26 +1,54 @@
 //! Does every key that a request needs have a source, in the configuration or in a documented response?
+//!
+//! | `GET /pets/{id}` needs `id`, and `POST /pets` returns | Finding |
+//! | --- | --- |
+//! | `{"id": 7}`, a link to the pet, or a `Location` header | None |
+//! | `{"petId": 7}` | The provider has to guess the id |
+//! | `{"done": true}` | A new pet may be orphaned |
 
 use crate::audit::subject::{Member, Step, Subject, pointer};
 use crate::audit::{Finding, Kind, Repair};
 use crate::fit::Role;
 use crate::fit::body::{Body, is_sent};
-use crate::lexicon::has_phrase;
+use crate::lexicon::{has_phrase, ids};
 use crate::mapping::keys::{ResourceKey, SettingsKey};
-use crate::model::{LifeStep, Presence, Sign};
+use crate::model::{Fact, LifeStep, Presence, Sign};
 use crate::naming::{fold, singular};
 use crate::openapi::{Location, Method, Shape};
-use crate::source::Tree;
+use crate::source::{Pointer, Tree};
 use tfsdk_conventions::suggestion::Value;
 use tfsdk_conventions::{envelope, id};
+
+/// Where the provider gets the value of a key.
+enum Source {
+    /// The configuration has it, or the document shows the way to it.
+    Known,
+    /// It tries the value at this place of the create's response, which has another name.
+    Guessed(String),
+}
 
 pub fn check(subject: &Subject<'_>) -> Vec<Finding> {
     let mut found = Vec::new();
     for step in subject.steps.iter().filter(|one| one.role != Role::Create) {
-        let keys = needed(*step).filter_map(|address| subject.member(address));
-        let missing = keys.filter(|key| !has_source(subject, *step, key));
-        found.extend(missing.map(|key| missing_key(subject, *step, key)));
+        for key in needed(*step).filter_map(|address| subject.member(address)) {
+            match source(subject, *step, key) {
+                Some(Source::Known) => {}
+                Some(Source::Guessed(place)) => found.push(guessed_key(subject, key, place)),
+                None => found.push(missing_key(subject, *step, key)),
+            }
+        }
     }
     found
+}
+
+/// The finding about an id that only the server can assign, unless the create's response is free-form and may have it.
+pub fn of_assigned_id(subject: &Subject<'_>) -> Option<Finding> {
+    let id = subject.id()?;
+    if id.attribute.presence != Presence::Computed || subject.created.is_free_form() {
+        return None;
+    }
+    let mut found = check(subject).into_iter();
+    found.find(|finding| finding.subject == id.address)
 }
 
 /// The attributes without which the request cannot be built, or its object not be found.
@@ -34,7 +62,7 @@ fn needed(step: Step<'_>) -> impl Iterator<Item = &String> {
         .chain(required.filter_map(|(_, value)| value.attribute()))
 }
 
-fn has_source(subject: &Subject<'_>, step: Step<'_>, key: &Member<'_>) -> bool {
+fn source(subject: &Subject<'_>, step: Step<'_>, key: &Member<'_>) -> Option<Source> {
     let resource = subject.resource;
     let attribute = key.attribute;
     let is_configured = matches!(attribute.presence, Presence::Required | Presence::Constant)
@@ -44,14 +72,23 @@ fn has_source(subject: &Subject<'_>, step: Step<'_>, key: &Member<'_>) -> bool {
     let is_in = |body: &Body| {
         !attribute.wire.starts_with('{') && key.in_response(subject.api, body).exists()
     };
-    is_configured
-        || !resource.hooks.is_empty()
-        || is_in(&subject.created)
-        || step.role != Role::Read && is_in(&subject.read)
-        || subject.is_id(&key.address) && is_id_obtained(subject, key)
+    let is_returned = || match step.role {
+        Role::Read => is_in(&subject.created),
+        _ => is_in(&subject.created) || is_in(&subject.read),
+    };
+    if is_configured || !resource.hooks.is_empty() || is_returned() {
+        return Some(Source::Known);
+    }
+    if !subject.is_id(&key.address) {
+        return None;
+    }
+    if is_id_obtained(subject, key) {
+        return Some(Source::Known);
+    }
+    tried_id(subject, key)
 }
 
-/// Whether the provider has another way to the new object's id than the attribute's own property.
+/// Whether the document or the mapping shows another way to the new object's id than the attribute's own property.
 fn is_id_obtained(subject: &Subject<'_>, key: &Member<'_>) -> bool {
     let resource = subject.resource;
     let create = subject.create;
@@ -77,11 +114,36 @@ fn is_id_obtained(subject: &Subject<'_>, key: &Member<'_>) -> bool {
         || polls_task
         || headers.any(|name| name.eq_ignore_ascii_case("location"))
         || is_in_example
-        || id_parameter(subject, key).is_some_and(|parameter| {
-            let response = Body::response(subject.api, Some(create.documented), "");
-            allows_string_or_number(&response)
-                || has_candidate(subject, &response, &fold(parameter), 0)
-        })
+}
+
+/// What the provider finds when it tries the values of the create's response as the id.
+fn tried_id(subject: &Subject<'_>, key: &Member<'_>) -> Option<Source> {
+    let parameter = fold(id_parameter(subject, key)?);
+    let response = Body::response(subject.api, Some(subject.create.documented), "");
+    if allows_string_or_number(&response) {
+        return Some(Source::Known);
+    }
+    let tried = candidates(subject, &response, &parameter, (&Pointer::root(), 0));
+    if tried.is_empty() {
+        return None;
+    }
+    // Users can configure any other key, and `find` confirms a guess.
+    if key.attribute.presence != Presence::Computed || subject.resource.find.is_some() {
+        return Some(Source::Known);
+    }
+    if key.attribute.is(Fact::PathParameter)
+        && let Some(place) = id_in_response(subject, key)
+    {
+        return Some(Source::Guessed(place));
+    }
+    let is_known = |one: &Source| match one {
+        Source::Known => true,
+        Source::Guessed(place) => place.rsplit('/').next() == Some(&key.attribute.wire),
+    };
+    if tried.iter().any(is_known) {
+        return Some(Source::Known);
+    }
+    tried.into_iter().next()
 }
 
 /// The parameter that the key fills in the object's own URL.
@@ -106,32 +168,40 @@ fn allows_string_or_number(body: &Body) -> bool {
     })
 }
 
-/// Whether the response has a value that the provider tries as the id, by reading the object with it: one that is named
-/// like an id or a link, also inside an envelope that is no argument.
-fn has_candidate(subject: &Subject<'_>, body: &Body, parameter: &str, depth: usize) -> bool {
+/// The values that the provider tries as the id, by reading the object with each: those that are named like an id or a
+/// link, also inside an envelope that is no argument. `body` is the part of the response `at` that place.
+fn candidates(
+    subject: &Subject<'_>,
+    body: &Body,
+    parameter: &str,
+    (at, depth): (&Pointer, usize),
+) -> Vec<Source> {
     const DEEPEST: usize = 3;
     let api = subject.api;
     let is_noun = |name: &str| name.len() > 2 && fold(subject.type_name).ends_with(name);
+    let is_owner = |owner: &str| {
+        is_noun(owner) || matches!(owner, "" | "resource" | "object" | "entity" | "target")
+    };
     let names = body.names(api);
-    names.iter().any(|name| {
-        let folded = fold(name);
+    let mut found = Vec::new();
+    for name in &names {
+        let (folded, mut place) = (fold(name), at.child(name));
         let mut value = body.at(api, pointer("").child(name).as_str());
         if allows_string_or_number(&value) {
             let mut owners = id::in_responses().filter_map(|id| folded.strip_suffix(id));
-            return folded == parameter
-                || id::is_self_link(&folded)
-                || owners.any(|owner| {
-                    owner.is_empty()
-                        || is_noun(owner)
-                        || matches!(owner, "resource" | "object" | "entity" | "target")
-                });
+            if folded == parameter || id::is_self_link(&folded) {
+                found.push(Source::Known);
+            } else if owners.any(is_owner) {
+                found.push(Source::Guessed(place.to_string()));
+            }
+            continue;
         }
         if value
             .schemas
             .iter()
             .any(|one| matches!(one.shape, Shape::Array(_)))
         {
-            value = value.elements(api);
+            (value, place) = (value.elements(api), place.child("0"));
         }
         let mut attributes = subject.resource.attributes.values();
         let is_argument =
@@ -145,10 +215,25 @@ fn has_candidate(subject: &Subject<'_>, body: &Body, parameter: &str, depth: usi
                     || names.len() == 1
             }
         };
-        is_envelope
-            && depth < DEEPEST
-            && (value.is_free_form() || has_candidate(subject, &value, parameter, depth + 1))
-    })
+        if !is_envelope || depth >= DEEPEST {
+            continue;
+        }
+        match value.is_free_form() {
+            true => found.push(Source::Known),
+            false => found.extend(candidates(subject, &value, parameter, (&place, depth + 1))),
+        }
+    }
+    found
+}
+
+fn guessed_key(subject: &Subject<'_>, key: &Member<'_>, place: String) -> Finding {
+    let (create, address) = (subject.create.documented, &key.address);
+    let message = format!(
+        "the response of `{}` does not have `{address}`, so the provider has to guess it; it seems to be at `{place}`",
+        create.call()
+    );
+    let finding = Finding::new(Kind::KeyMissing, address, &create.position, message);
+    finding.repaired_by([Repair::entry(ResourceKey::Id, place)])
 }
 
 fn missing_key(subject: &Subject<'_>, step: Step<'_>, key: &Member<'_>) -> Finding {
@@ -159,7 +244,10 @@ fn missing_key(subject: &Subject<'_>, step: Step<'_>, key: &Member<'_>) -> Findi
             format!("the response of `{}` names no properties", create.call())
         }
         Some(_) => format!("the response of `{}` does not have it", create.call()),
-        None => format!("`{}` documents no JSON response", create.call()),
+        None => match create.unsupported().filter(|media| !media.is_empty()) {
+            Some(media) => format!("`{}` returns `{media}`, which is not JSON", create.call()),
+            None => format!("`{}` documents no JSON response", create.call()),
+        },
     };
     let setting = match key.attribute.presence {
         Presence::Computed => "it cannot be configured",
@@ -215,17 +303,13 @@ fn is_response_complete(subject: &Subject<'_>) -> bool {
 }
 
 /// The only property of the create's response, at its top or one level down, that is named like the object's id.
-pub fn id_in_response(subject: &Subject<'_>, key: &Member<'_>) -> Option<String> {
+fn id_in_response(subject: &Subject<'_>, key: &Member<'_>) -> Option<String> {
     let api = subject.api;
     let response = Body::response(api, Some(subject.create.documented), "");
     let is_own = |name: &str| {
         let folded = fold(name);
-        let noun = folded.strip_suffix("id").filter(|noun| !noun.is_empty());
-        folded == fold(key.name)
-            || folded == "id"
-            || noun.is_some_and(|noun| {
-                noun == "entity" || fold(subject.type_name).ends_with(&singular(noun))
-            })
+        let mut owners = id::OPAQUE.iter().filter_map(|id| folded.strip_suffix(id));
+        folded == fold(key.name) || owners.any(|owner| means_new_object(subject, owner))
     };
     let is_envelope = |name: &str| {
         envelope::is_generic(&fold(name)) || fold(subject.type_name).ends_with(&fold(name))
@@ -249,6 +333,16 @@ pub fn id_in_response(subject: &Subject<'_>, key: &Member<'_>) -> Option<String>
         [only] => Some(only.to_string()),
         _ => None,
     }
+}
+
+/// Whether the start of a folded name, such as `newpet` in `newPetId`, means the new object and not a request or a task.
+fn means_new_object(subject: &Subject<'_>, owner: &str) -> bool {
+    let mut prefixes = ids::NEW_ID_WORDS.iter();
+    let noun = prefixes.find_map(|word| owner.strip_prefix(word));
+    let is_own = |noun: &str| {
+        matches!(noun, "" | "entity") || fold(subject.type_name).ends_with(&singular(noun))
+    };
+    is_own(owner) || noun.is_some_and(is_own)
 }
 
 /// A search of the list for a required name.

@@ -5,7 +5,7 @@
 //! | A task that names its object | The finished task |
 //! | The object, or its id under any name | The response |
 //! | The parent, a part, an existing object or no id | A search in a list (`find`) |
-//! | No id, and there is no list | The configuration, or else `gen` warns |
+//! | No id, and there is no list | The configuration, or else the audit reports it |
 
 use super::find::Finder;
 use super::{Identity, missing_id, untracked};
@@ -27,7 +27,7 @@ use tfsdk_conventions::PropertyPath;
 use tfsdk_conventions::suggestion::{Suggestion, Value};
 
 /// Sets where the create response has the id (`create.told`), and the list request that looks the new object up
-/// (`resource.find`) if one is needed. If the id has no source, makes it a required argument or warns.
+/// (`resource.find`) if one is needed. If the id has no source, makes it a required argument where the create accepts it.
 pub fn decide(
     subject: Subject<'_>,
     crud: &Crud<'_>,
@@ -102,12 +102,13 @@ pub fn decide(
 
     let on_conflict = entry.and_then(|entry| entry.identity.on_conflict.as_ref());
     let suggested_find = on_conflict.and_then(|_| finder.suggestion());
-    if is_missing && !may_yet_be_returned(subject, create, id.as_ref()) {
-        let name = identity.id();
-        let id = name.and_then(|name| resource.attributes.get_mut(name));
-        if !id.is_some_and(missing_id::require) {
-            missing_id::report(subject, (create, crud.reading.named), sink);
-        }
+    if is_missing
+        && !may_yet_be_returned(subject, create, id.as_ref())
+        && let Some(id) = identity
+            .id()
+            .and_then(|name| resource.attributes.get_mut(name))
+    {
+        missing_id::require(id);
     }
     let key = identity
         .id()

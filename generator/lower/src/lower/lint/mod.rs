@@ -6,6 +6,7 @@ pub mod paths;
 mod reasons;
 pub mod requests;
 pub mod twins;
+pub mod unidentified;
 mod unused_delete;
 pub mod unused_operations;
 

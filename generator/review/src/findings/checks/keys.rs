@@ -1,13 +1,12 @@
 //! Does each request address the object by its own key?
 
 use super::words;
-use crate::audit::certain::key_sources::id_in_response;
 use crate::audit::subject::{Step, Subject};
 use crate::audit::{Finding, Kind, Repair};
 use crate::fit::Role;
 use crate::fit::body::Body;
 use crate::lexicon::{first_sentence, has_phrase, last_word, split, writes};
-use crate::model::{self, Fact, LifeStep, Presence, Sign};
+use crate::model::{self, LifeStep, Presence, Sign};
 use crate::naming::{fold, singular};
 use crate::openapi::{Location, Shape};
 use gen_input::mapping::keys::ResourceKey;
@@ -21,7 +20,6 @@ pub fn check(subject: &Subject<'_>) -> Vec<Finding> {
     found.extend(later.filter_map(|step| unlike_parameter(subject, *step)));
     found.extend(foreign_key(subject));
     found.extend(key_of_task(subject));
-    found.extend(guessed(subject));
     found
 }
 
@@ -244,30 +242,4 @@ fn key_of_task(subject: &Subject<'_>) -> Option<Finding> {
         &create.position,
         message,
     ))
-}
-
-/// The id is an attribute that no response has, although the create returns it under another name.
-fn guessed(subject: &Subject<'_>) -> Option<Finding> {
-    let key = subject.id()?;
-    let create = subject.create;
-    if key.attribute.presence != Presence::Computed
-        || !key.attribute.is(Fact::PathParameter)
-        || key.in_response(subject.api, &subject.created).exists()
-        || create.call.told.is_some()
-    {
-        return None;
-    }
-    let place = id_in_response(subject, key)?;
-    let message = format!(
-        "no response has `{}`, so the provider has to guess it; `{}` seems to return the id at `{place}`",
-        key.address,
-        create.documented.call()
-    );
-    let finding = Finding::new(
-        Kind::KeyMissing,
-        &key.address,
-        &create.documented.position,
-        message,
-    );
-    Some(finding.repaired_by([Repair::entry(ResourceKey::Id, place)]))
 }
