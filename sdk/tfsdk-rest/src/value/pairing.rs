@@ -6,7 +6,7 @@ use crate::value::{View, canonical, equal, of_elements};
 use std::borrow::Cow;
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, HashMap};
-use std::slice::from_ref;
+use std::iter::zip;
 use tfsdk::Value;
 use tfsdk::value::correlate;
 
@@ -133,13 +133,14 @@ impl<'a> Pairing<'a> {
 
 /// For each element of `left`, the position of the most similar one in `right`.
 pub(crate) fn pair(left: &[Value], right: &[Value]) -> Vec<Option<usize>> {
-    // No element is more like another than like itself.
-    if left == right {
-        return (0..left.len()).map(Some).collect();
-    }
-    let mut partners = vec![None; left.len()];
+    let mut partners = unchanged(left, right);
     let mut taken = vec![false; right.len()];
-    for (own, other) in by_similarity(left, right) {
+    for other in partners.iter().flatten() {
+        taken[*other] = true;
+    }
+    let open = Vec::from_iter(left.iter().enumerate().filter(|(own, _)| partners[*own].is_none()));
+    let free = Vec::from_iter(right.iter().enumerate().filter(|(other, _)| !taken[*other]));
+    for (own, other) in by_similarity(&open, &free) {
         if partners[own].is_none() && !taken[other] {
             (partners[own], taken[other]) = (Some(other), true);
         }
@@ -153,18 +154,41 @@ pub(crate) fn pair(left: &[Value], right: &[Value]) -> Vec<Option<usize>> {
     partners
 }
 
-/// Whether two elements have anything in common. [`pair`] also pairs those that are merely left over.
-pub(crate) fn resembles(one: &Value, other: &Value) -> bool {
-    one == other || !by_similarity(from_ref(one), from_ref(other)).is_empty()
+/// The partners that need no search, because no element is more like another than like itself: the equal elements at the
+/// same position, and in a long list those that an insertion or a removal has shifted.
+fn unchanged(left: &[Value], right: &[Value]) -> Vec<Option<usize>> {
+    let mut partners = vec![None; left.len()];
+    let mut end = 0;
+    if left.len() != right.len() && left.len().min(right.len()) > MOST_SHARING {
+        let start = zip(left, right).take_while(|(own, other)| own == other).count();
+        let from_end = zip(left[start..].iter().rev(), right[start..].iter().rev());
+        end = from_end.take_while(|(own, other)| own == other).count();
+    }
+    let (before, shifted) = partners.split_at_mut(left.len() - end);
+    for (partner, other) in zip(shifted, right.len() - end..) {
+        *partner = Some(other);
+    }
+    for (position, (partner, other)) in zip(before, &right[..right.len() - end]).enumerate() {
+        *partner = (left[position] == *other).then_some(position);
+    }
+    partners
 }
 
+/// Whether two elements have anything in common. [`pair`] also pairs those that are merely left over.
+pub(crate) fn resembles(one: &Value, other: &Value) -> bool {
+    one == other || !by_similarity(&[(0, one)], &[(0, other)]).is_empty()
+}
+
+/// An element with its position.
+type Placed<'a> = (usize, &'a Value);
+
 /// The positions of the elements that share a scalar, the most similar pair first.
-fn by_similarity(left: &[Value], right: &[Value]) -> Vec<(usize, usize)> {
+fn by_similarity(left: &[Placed<'_>], right: &[Placed<'_>]) -> Vec<(usize, usize)> {
     if left.is_empty() || right.is_empty() {
         return Vec::new();
     }
     let mut holders: HashMap<_, Vec<usize>> = HashMap::with_capacity(right.len());
-    for (other, element) in right.iter().enumerate() {
+    for &(other, element) in right {
         visit_leaves("", element, &mut |leaf| {
             let all = holders.entry(leaf).or_default();
             if all.last() != Some(&other) {
@@ -173,7 +197,7 @@ fn by_similarity(left: &[Value], right: &[Value]) -> Vec<(usize, usize)> {
         });
     }
     let mut pairs = Vec::new();
-    for (own, element) in left.iter().enumerate() {
+    for &(own, element) in left {
         let mut scores = BTreeMap::<usize, usize>::new();
         visit_leaves("", element, &mut |leaf| {
             let is_key = matches!(leaf.0, "id" | "key" | "name");
@@ -228,6 +252,18 @@ mod tests {
         let right = [rule("DNS", "a"), rule("web", "b")];
         assert_eq!(pair(&left, &right), [Some(1), Some(0), None]);
         assert_eq!(pair(&left, &[]), [None; 3]);
+    }
+
+    #[test]
+    fn a_long_list_keeps_its_pairs_around_an_insertion_a_removal_and_an_edit() {
+        let prior = Vec::from_iter((0..100).map(|number| rule(&format!("r{number}"), "open")));
+        let mut plan = prior.clone();
+        plan[10] = rule("r10", "closed");
+        plan.insert(50, rule("new", "other"));
+        let partners = (0..50).map(Some).chain([None]).chain((50..100).map(Some));
+        assert_eq!(pair(&plan, &prior), Vec::from_iter(partners));
+        let partners = (0..50).chain(51..101).map(Some);
+        assert_eq!(pair(&prior, &plan), Vec::from_iter(partners));
     }
 
     #[test]

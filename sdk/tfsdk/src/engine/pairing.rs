@@ -37,26 +37,6 @@ pub(super) fn of_list(
     config: &[Value],
     prior: &[Value],
 ) -> Vec<Option<usize>> {
-    list_pairs(members, keys, config, prior).into_found()
-}
-
-/// As [`of_list`], but in a list without keys whose length is unchanged, an unmatched element is paired with the unused
-/// prior one at its position. Such a pair shows what changes there; it may be two different objects, so it must not
-/// share computed values.
-pub(super) fn of_list_or_position(
-    members: Members<'_>,
-    keys: &[Text],
-    config: &[Value],
-    prior: &[Value],
-) -> Vec<Option<usize>> {
-    let mut pairs = list_pairs(members, keys, config, prior);
-    if keys.is_empty() && config.len() == prior.len() {
-        pairs.by_position_alone();
-    }
-    pairs.into_found()
-}
-
-fn list_pairs(members: Members<'_>, keys: &[Text], config: &[Value], prior: &[Value]) -> Pairs {
     let mut pairs = Pairs::new(config.len(), prior.len());
     let comparisons = Comparisons::new(members, keys, config, prior);
     // If `[{size = 0}, {}]` becomes `[{}]`, the first element has gone, although it fits too if `size` is computed.
@@ -77,7 +57,27 @@ fn list_pairs(members: Members<'_>, keys: &[Text], config: &[Value], prior: &[Va
         pairs.by_value(templates, candidates);
     }
     comparisons.unpair_uncertain(members, config, &mut pairs);
-    pairs
+    pairs.into_found()
+}
+
+/// The pairs of [`of_list`], completed by position: in a list without keys whose length is unchanged, an unmatched
+/// element is paired with the unused prior one at its position. Such a pair shows what changes there; it may be two
+/// different objects, so it must not share computed values.
+pub(super) fn or_by_position(
+    pairs: &[Option<usize>],
+    keys: &[Text],
+    prior: &[Value],
+) -> Vec<Option<usize>> {
+    if !keys.is_empty() || pairs.len() != prior.len() {
+        return pairs.to_vec();
+    }
+    let mut is_free = vec![true; prior.len()];
+    for position in pairs.iter().flatten() {
+        is_free[*position] = false;
+    }
+    let completed = pairs.iter().enumerate();
+    let completed = completed.map(|(own, pair)| pair.or(is_free[own].then_some(own)));
+    completed.collect()
 }
 
 /// Matches each element to the one of `others` with the same keys. Both lists are wholly known.

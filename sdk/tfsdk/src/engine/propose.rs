@@ -160,7 +160,7 @@ impl Proposal<'_> {
             Nesting::List => {
                 let (config, prior) = (tree::elements(config), tree::elements(prior));
                 let pairs = pairing::of_list(inside, member.keys(), config, prior);
-                let placed = pairing::of_list_or_position(inside, member.keys(), config, prior);
+                let placed = pairing::or_by_position(&pairs, member.keys(), prior);
                 let planned = config.iter().zip(pairs.iter().zip(&placed)).enumerate();
                 Value::List(
                     planned

@@ -119,6 +119,9 @@ fn collect_nested(
     let Some((nesting, inside)) = member.nested() else {
         return;
     };
+    if !has_replace_rules(inside) {
+        return;
+    }
     let [config, prior, planned] = values;
     match nesting {
         Nesting::List | Nesting::Map | Nesting::Set if config.is_unknown() => {
@@ -137,7 +140,8 @@ fn collect_nested(
             if config.len() != planned.len() {
                 return;
             }
-            let pairs = pairing::of_list_or_position(inside, member.keys(), config, prior);
+            let pairs = pairing::of_list(inside, member.keys(), config, prior);
+            let pairs = pairing::or_by_position(&pairs, member.keys(), prior);
             for (position, (config, planned)) in config.iter().zip(planned).enumerate() {
                 let prior = pairs[position].map_or(&tree::NULL, |place| &prior[place]);
                 let trail = Trail::Index(trail, position);
@@ -167,9 +171,6 @@ fn collect_nested(
 /// Whether an `unknown` collection may turn out to have a new or changed element that replaces the object. Terraform
 /// refuses an update that becomes a replacement during the apply.
 fn may_replace_once_known(inside: Members<'_>, unknown: &Value, prior: &Value) -> bool {
-    if !has_replace_rules(inside) {
-        return false;
-    }
     let entries = tree::entries(prior)
         .into_iter()
         .flat_map(|all| all.values());
@@ -195,9 +196,6 @@ fn set(
     [config, prior, planned]: [&Value; 3],
     found: &mut Vec<AttributePath>,
 ) {
-    if !has_replace_rules(inside) {
-        return;
-    }
     let (config, prior) = (tree::elements(config), tree::elements(prior));
     let planned = tree::elements(planned);
     let pairs = pairing::of_set(inside, member.keys(), config, prior);

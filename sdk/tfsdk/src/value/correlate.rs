@@ -21,7 +21,10 @@ use super::Value;
 use classes::fits;
 use reserved::Reserved;
 pub(crate) use template::shape;
-use template::{project, unknowns};
+use template::{may_fit, project, unknowns};
+
+/// Comparing more templates than this with every candidate takes longer than hashing.
+const MOST_COMPARED: usize = 8;
 
 #[cfg(test)]
 std::thread_local! {
@@ -79,13 +82,6 @@ impl Pairs {
         self.found.iter().all(Option::is_some) || !self.free.contains(&true)
     }
 
-    /// Pairs the free templates and candidates at the same position, whether or not they fit.
-    pub(crate) fn by_position_alone(&mut self) {
-        for position in 0..self.found.len().min(self.free.len()) {
-            self.pair(position, position);
-        }
-    }
-
     /// Pairs each free template with the candidate at its position, if that fits.
     pub(crate) fn by_position(&mut self, templates: &[Option<Value>], candidates: &[Value]) {
         for (position, (template, candidate)) in templates.iter().zip(candidates).enumerate() {
@@ -105,10 +101,16 @@ impl Pairs {
         if self.is_complete() {
             return;
         }
-        let fits = fits(templates, candidates);
         let mut open: Vec<_> = (0..templates.len())
             .filter(|template| self.found[*template].is_none())
             .collect();
+        // After an edit of a few elements, this spares hashing all the others.
+        let mut edited = open.iter().filter_map(|template| templates[*template].as_ref());
+        let has_candidate = |template| candidates.iter().any(|one| may_fit(template, one));
+        if open.len() <= MOST_COMPARED && !edited.any(has_candidate) {
+            return;
+        }
+        let fits = fits(templates, candidates);
         open.sort_by_key(|template| templates[*template].as_ref().map(unknowns));
         let mut next = vec![0; fits.candidates.len()];
         for template in open {

@@ -69,6 +69,9 @@ impl Search<'_> {
 
     /// Searches each object in an argument that the write has kept.
     fn in_argument(&mut self, prefix: &str, kind: &Kind, before: &Json, after: &Json) {
+        if before == after {
+            return;
+        }
         let element_prefix = format!("{prefix}*/");
         match (*kind, before, after) {
             (Kind::Object(members), ..) if is_same_object(kind, before, after) => {

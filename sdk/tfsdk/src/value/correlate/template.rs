@@ -33,6 +33,15 @@ pub(super) fn unknowns(template: &Value) -> usize {
     }
 }
 
+/// A quick test that every fitting candidate passes: it has the wholly known members of an object.
+pub(super) fn may_fit(template: &Value, candidate: &Value) -> bool {
+    let (Value::Object(own), Value::Object(other)) = (template, candidate) else {
+        return true;
+    };
+    let mut known = own.iter().filter(|(_, value)| value.is_wholly_known());
+    known.all(|(name, value)| other.get(name) == Some(value))
+}
+
 /// Copies the template's unknowns into the candidate.
 pub(super) fn project(template: &Value, candidate: &Value) -> Value {
     #[cfg(test)]
