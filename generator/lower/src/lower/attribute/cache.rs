@@ -4,7 +4,7 @@
 //! A result is reused only if it does not depend on its location and caused no diagnostic, so the cache never changes
 //! the model. A new field of `Scope` that affects attributes belongs in [`rules`].
 
-use super::object;
+use super::{kind, object};
 use super::scope::{Scope, Updatable};
 use crate::lower::field::conventions::targets::Targets;
 use crate::lower::field::nested_secrets::NestedSecrets;
@@ -18,7 +18,7 @@ use std::cell::{Cell, OnceCell, RefCell};
 use std::collections::{BTreeSet, HashMap};
 
 /// The most schemas in the cache; each keeps its converted schemas alive.
-const MAX_SCHEMAS: usize = 200;
+const MAX_SCHEMAS: usize = 1_000;
 /// The most results for one schema.
 const MAX_USES: usize = 8;
 
@@ -43,10 +43,17 @@ pub struct Objects {
     /// The members that `suspicion` changes in an object of `known`.
     pub suspected: RefCell<HashMap<Occurrence, Vec<(String, Attribute)>>>,
     lowered: RefCell<HashMap<Position, Vec<Lowered>>>,
-    /// For each cacheable object that is being lowered, the schemas visited inside it.
-    visited: RefCell<Vec<BTreeSet<Position>>>,
+    /// For each cacheable object that is being lowered, what has been visited inside it.
+    visited: RefCell<Vec<Visited>>,
     /// How often a schema became a JSON string because of its location.
     cuts: Cell<usize>,
+}
+
+#[derive(Debug, Default)]
+struct Visited {
+    schemas: BTreeSet<Position>,
+    /// The greatest nesting level of a value.
+    deepest: usize,
 }
 
 /// A cached result, with all inputs that it depends on.
@@ -55,8 +62,8 @@ struct Lowered {
     shapes: Shapes,
     /// The settings of the scope; see [`rules`].
     rules: (Updatable, ServerDefaults, Collections, usize),
-    /// The nesting depth. At a greater one, a part of the object might exceed the depth limit.
-    depth: usize,
+    /// The levels below the object, which must fit into the depth limit.
+    height: usize,
     /// The levels that the budget left below the object, and whether deeper ones were cut.
     room: (usize, bool),
     /// The schemas inside the object. Nested in one of these, it would be recursive.
@@ -74,15 +81,13 @@ impl Objects {
         }
     }
 
-    /// Records that the object being lowered contains `schema`.
-    pub fn visit(&self, schema: &Schema) {
+    /// Records that the object being lowered contains `schema` at this nesting `level`.
+    pub fn visit(&self, schema: &Schema, level: usize) {
         let nests = matches!(
             schema.shape,
             Shape::Array(_) | Shape::Object(_) | Shape::Union(_)
         );
-        if nests && let Some(visited) = self.visited.borrow_mut().last_mut() {
-            visited.insert(schema.position.clone());
-        }
+        self.visit_all(nests.then_some(&schema.position), level);
     }
 
     /// Records that the objects being lowered depend on their location, and must not be cached.
@@ -102,10 +107,10 @@ impl Objects {
         let before = (self.cuts.get(), inside.findings());
         let count_before = inside.budget.count();
         let cuts = inside.budget.cuts();
-        self.visited.borrow_mut().push(BTreeSet::new());
+        self.visited.borrow_mut().push(Visited::default());
         let mut attributes = object::lower_nested(api, shapes, inside).into();
         let visited = self.visited.borrow_mut().pop().unwrap_or_default();
-        self.visit_all(&visited);
+        self.visit_all(&visited.schemas, visited.deepest);
         if before != (self.cuts.get(), inside.findings()) || inside.budget.is_spent() {
             return attributes;
         }
@@ -121,12 +126,12 @@ impl Objects {
             Lowered {
                 shapes: shapes.clone(),
                 rules: rules(inside),
-                depth: inside.open.len(),
+                height: visited.deepest.saturating_sub(inside.open.len()),
                 room: (
                     inside.budget.room_below(inside.open.len()),
                     inside.budget.cuts() > cuts,
                 ),
-                visited,
+                visited: visited.schemas,
                 attributes: attributes.clone(),
                 count: inside.budget.count() - count_before,
             },
@@ -140,19 +145,20 @@ impl Objects {
         let known = all.get(&schema.position)?.iter().find(|known| {
             known.rules == rules(inside)
                 && (room == known.room.0 || room > known.room.0 && !known.room.1)
-                && known.depth >= inside.open.len()
+                && inside.open.len() + known.height <= kind::DEEPEST
                 && inside.open.iter().all(|open| !known.visited.contains(open))
                 && known.shapes == *shapes
         })?;
-        self.visit_all(&known.visited);
+        self.visit_all(&known.visited, inside.open.len() + known.height);
         inside.budget.take(known.count);
         inside.budget.cut(known.room.1);
         Some(known.attributes.clone())
     }
 
-    fn visit_all(&self, inner: &BTreeSet<Position>) {
+    fn visit_all<'a>(&self, schemas: impl IntoIterator<Item = &'a Position>, deepest: usize) {
         if let Some(visited) = self.visited.borrow_mut().last_mut() {
-            visited.extend(inner.iter().cloned());
+            visited.schemas.extend(schemas.into_iter().cloned());
+            visited.deepest = visited.deepest.max(deepest);
         }
     }
 }

@@ -65,7 +65,7 @@ pub fn lower(api: &Api, shapes: &Shapes, scope: &Scope, name: &str) -> (Kind, Op
         ..scope.clone()
     });
     let scope = unrolled.as_ref().unwrap_or(scope);
-    scope.objects.visit(schema);
+    scope.objects.visit(schema, scope.open.len());
     if let Some(why) = forced_json(shapes, schema, scope, name) {
         return (Kind::Json, Some(why));
     }
