@@ -11,8 +11,8 @@ const HTML_TAGS: &str = "a b br code dd div dl dt em h1 h2 h3 h4 h5 h6 hr i img 
     tbody td th thead tr ul";
 
 /// A description that has only these words and a name says nothing more than that name.
-const FILLERS: &str = "a an and associated by current details for from get given has id identifier in information is it \
-    its new object of on or resource s specific specified that the this to unique value was when which with your";
+const FILLERS: &str = "a an and associated by current details field for from get given has id identifier in information is it \
+    its new object of on or property represents resource s specific specified specifies that the this to unique value was when which with your";
 
 /// A block of code is one sentence.
 pub fn sentences(text: &str) -> Vec<String> {

@@ -232,7 +232,7 @@ impl Row {
         }
     }
 
-    /// Adds a description. A brief sheet leaves out its sentences that only repeat `names` or what the row has quoted.
+    /// Adds a description. A brief sheet leaves out its sentences that only repeat `names`, the row or what it has quoted.
     pub fn add_prose(&mut self, source: &str, text: &str, limit: usize, names: &[&str]) {
         let mut quote = Quote::prose(source, text, limit);
         let shown = self.quotes.iter().filter(|quote| quote.limit > 0);
@@ -242,7 +242,7 @@ impl Row {
         let known = Vec::from_iter(
             shown
                 .chain(names.iter().copied())
-                .chain([self.title.as_str()]),
+                .chain([self.title.as_str(), self.text.as_str()]),
         );
         let is_empty = |sentence: &String| {
             limit > 0 && (self.has_quoted(sentence) || prose::only_repeats(sentence, &known))

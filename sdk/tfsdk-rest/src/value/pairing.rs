@@ -138,7 +138,11 @@ pub(crate) fn pair(left: &[Value], right: &[Value]) -> Vec<Option<usize>> {
     for other in partners.iter().flatten() {
         taken[*other] = true;
     }
-    let open = Vec::from_iter(left.iter().enumerate().filter(|(own, _)| partners[*own].is_none()));
+    let open = Vec::from_iter(
+        left.iter()
+            .enumerate()
+            .filter(|(own, _)| partners[*own].is_none()),
+    );
     let free = Vec::from_iter(right.iter().enumerate().filter(|(other, _)| !taken[*other]));
     for (own, other) in by_similarity(&open, &free) {
         if partners[own].is_none() && !taken[other] {
@@ -160,7 +164,9 @@ fn unchanged(left: &[Value], right: &[Value]) -> Vec<Option<usize>> {
     let mut partners = vec![None; left.len()];
     let mut end = 0;
     if left.len() != right.len() && left.len().min(right.len()) > MOST_SHARING {
-        let start = zip(left, right).take_while(|(own, other)| own == other).count();
+        let start = zip(left, right)
+            .take_while(|(own, other)| own == other)
+            .count();
         let from_end = zip(left[start..].iter().rev(), right[start..].iter().rev());
         end = from_end.take_while(|(own, other)| own == other).count();
     }

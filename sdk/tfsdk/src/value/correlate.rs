@@ -105,7 +105,9 @@ impl Pairs {
             .filter(|template| self.found[*template].is_none())
             .collect();
         // After an edit of a few elements, this spares hashing all the others.
-        let mut edited = open.iter().filter_map(|template| templates[*template].as_ref());
+        let mut edited = open
+            .iter()
+            .filter_map(|template| templates[*template].as_ref());
         let has_candidate = |template| candidates.iter().any(|one| may_fit(template, one));
         if open.len() <= MOST_COMPARED && !edited.any(has_candidate) {
             return;

@@ -4,8 +4,8 @@
 //! A result is reused only if it does not depend on its location and caused no diagnostic, so the cache never changes
 //! the model. A new field of `Scope` that affects attributes belongs in [`rules`].
 
-use super::{kind, object};
 use super::scope::{Scope, Updatable};
+use super::{kind, object};
 use crate::lower::field::conventions::targets::Targets;
 use crate::lower::field::nested_secrets::NestedSecrets;
 use crate::lower::field::per_body::Shapes;

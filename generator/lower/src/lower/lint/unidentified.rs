@@ -43,7 +43,9 @@ fn is_undocumented(entry: &ResourceMapping, address: &str) -> bool {
 
 fn help(entry_name: &str, finding: &Finding) -> String {
     let place = finding.repairs.iter().find_map(|repair| match repair {
-        Repair::Entry(settings) => settings.iter().find(|(key, _)| key == ResourceKey::Id.name()),
+        Repair::Entry(settings) => settings
+            .iter()
+            .find(|(key, _)| key == ResourceKey::Id.name()),
         _ => None,
     });
     match place {
