@@ -417,6 +417,16 @@ fn a_dry_run_asks_for_what_the_run_will_want_and_no_more() {
             && !text.contains("van:owner_type"),
         "{text}"
     );
+    let report = printed(
+        &shop
+            .project
+            .output("van --overrides overrides.yaml --yes", 0),
+    );
+    assert!(
+        report.contains("\"van:owner_id\", typed_by: owner_type, targets:")
+            && !report.contains("van:owner_type"),
+        "{report}"
+    );
     let text = dry_run("resources: {shop_van: {skip: needs a licence}}");
     assert!(
         text.contains("needs a licence") && !text.contains("Add to the overrides"),

@@ -116,7 +116,7 @@ fn an_argument_becomes_required_if_every_kind_needs_it() {
             {
                 return refusal("doors", "This field is required.");
             }
-            call.usual()
+            call.with_list_of_vans()
         });
         // Another key of the argument leaves its presence open.
         shop.project.write(

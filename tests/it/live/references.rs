@@ -414,3 +414,29 @@ fn one_of_several_references_is_set_and_the_dry_run_asks_for_nothing() {
         assert!(!text.contains("Not every resource"), "{text}");
     }
 }
+
+#[test]
+fn a_dry_run_suggests_the_form_that_a_reference_needs() {
+    let property = "shelf_id: {type: integer, description: Must be a roof shelf.}";
+    let shop = vans(property, &["shelf_id"], |call| {
+        let shelf = format!("/shelves/{}", call.body["shelf_id"]);
+        match call.objects.get(&shelf) {
+            Some(shelf) if shelf["kind"] != "roof" => (400, json!({"shelf_id": ["not a roof"]})),
+            _ => call.usual(),
+        }
+    });
+    shop.project.edit_document(|document| {
+        document["components"]["schemas"]["Shelf"]["properties"]["kind"] =
+            json!({"type": "string", "enum": ["wall", "roof"]});
+    });
+    let rule = r#"{match: "van:shelf_id", reference: roof_shelf}"#;
+    let form = r#"{name: roof_shelf, of: shelf, create: {kind: "roof"}}"#;
+    let text = printed(&shop.project.output("van --dry-run", 0));
+    assert!(text.contains(rule) && text.contains(form), "{text}");
+
+    let overrides = format!("fixtures: [{form}]\nrules: [{rule}]");
+    assert_passes(&shop, &overrides, "shelf_id");
+    let words = "van --dry-run --overrides overrides.yaml";
+    let text = printed(&shop.project.output(words, 0));
+    assert!(!text.contains("with its form"), "{text}");
+}

@@ -53,6 +53,14 @@ impl Call<'_> {
 
     /// What the document promises.
     pub fn usual(&mut self) -> Response {
+        if (self.method, self.path) == ("GET", "/vans") {
+            return (405, json!({"message": "no list"}));
+        }
+        self.with_list_of_vans()
+    }
+
+    /// The same, and a list of the vans, which the document lacks.
+    pub fn with_list_of_vans(&mut self) -> Response {
         let is_item = self.is_item() || self.path == "/settings";
         match (self.method, self.objects.get_mut(self.path)) {
             ("POST", _) => {
@@ -63,7 +71,6 @@ impl Call<'_> {
                     .insert(format!("{}/{}", self.path, self.next_id), object.clone());
                 (201, object)
             }
-            ("GET", _) if self.path == "/vans" => (405, json!({"message": "no list"})),
             ("GET", None) if !is_item => {
                 let is_child = |path: &str| {
                     path.rsplit_once('/')

@@ -6,7 +6,7 @@ use super::{printed, sound};
 use serde_json::{Value as Json, json};
 
 const KIND: &str = "kind: {type: string, enum: [wall, floor, roof]}";
-const PROVIDER: &str = "provider: {type: string, example: acme}";
+const ENGINE: &str = "engine: {type: string, example: acme}";
 
 /// A write that has the `keys` of another shelf goes to that shelf.
 fn keyed_by(keys: &'static [&str]) -> impl FnMut(&mut Call) -> Response {
@@ -182,12 +182,12 @@ fn the_raw_creates_of_a_search_and_an_experiment_avoid_a_taken_choice_too() {
 
 #[test]
 fn a_create_gets_no_example_that_only_one_object_has() {
-    let shop = shop(PROVIDER, false, keyed_by(&["provider"]));
-    let theirs = json!([{"provider": "acme"}, {"provider": "other"}]);
-    fill(&shop, &["provider"], theirs);
+    let shop = shop(ENGINE, false, keyed_by(&["engine"]));
+    let theirs = json!([{"engine": "acme"}, {"engine": "other"}]);
+    fill(&shop, &["engine"], theirs);
     let report = harmless_run(&shop, "shelf --fix", 1).to_string();
     assert!(
-        report.contains("an existing object has the same `provider`"),
+        report.contains("an existing object has the same `engine`"),
         "{report}"
     );
     assert_eq!(shop.writes(), [""; 0]);
@@ -195,9 +195,9 @@ fn a_create_gets_no_example_that_only_one_object_has() {
 
 #[test]
 fn an_example_that_two_objects_share_is_no_key() {
-    let shop = shop(PROVIDER, false, |call| call.usual());
-    let theirs = json!([{"provider": "acme"}, {"provider": "acme"}]);
-    fill(&shop, &["provider"], theirs);
+    let shop = shop(ENGINE, false, |call| call.usual());
+    let theirs = json!([{"engine": "acme"}, {"engine": "acme"}]);
+    fill(&shop, &["engine"], theirs);
     assert_eq!(sound(&harmless_run(&shop, "shelf", 0)), 1);
 }
 
@@ -205,7 +205,7 @@ fn an_example_that_two_objects_share_is_no_key() {
 fn without_a_list_a_possible_key_needs_a_value_from_the_user() {
     for (property, name, value, is_documented) in [
         (KIND, "kind", "roof", false),
-        (PROVIDER, "provider", "mine", false),
+        (ENGINE, "engine", "mine", false),
         ("level: {type: integer}", "level", "7", true),
     ] {
         let shop = vans(property, &[name], |call| call.usual());

@@ -78,7 +78,7 @@ fn the_members_of_an_enumeration_are_tried_until_one_is_accepted() {
         &["status", "fuel", "axles"],
         |call| match call.body["status"].as_str() {
             Some("old" | "odd") => (400, json!({"status": ["not available"]})),
-            _ => call.usual(),
+            _ => call.with_list_of_vans(),
         },
     );
     let report = shop.project.json("van", 0);

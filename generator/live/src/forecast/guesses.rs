@@ -1,6 +1,7 @@
 //! Lists what a live test will guess: the targets of references, and the values that no schema constrains. A reader sees
 //! at once that `qzxwvkaaa` is no time zone, which would otherwise take a run to find out.
 
+use super::forms::Form;
 use super::text::{hint, rule_line, type_pattern, values_for};
 use crate::body;
 use crate::plan::{Class, Planner, SAMPLE_MARKER, Sampler, choices};
@@ -22,6 +23,9 @@ type Section = BTreeMap<Guess, BTreeSet<String>>;
 #[derive(Default)]
 pub struct Guesses {
     targets: Section,
+    /// The references that may need one of `forms`.
+    formed_targets: Section,
+    forms: BTreeSet<Form>,
     required: Section,
     optional: Section,
 }
@@ -37,15 +41,21 @@ impl Guesses {
         let mut guesses = Self::default();
         for test_plan in created.iter().filter_map(|name| planner.test_plan(name)) {
             let is_tested = tested.contains(&test_plan.type_name);
-            test_plan.with_sampler(|sampler| guesses.add(analysis, sampler, is_tested));
+            test_plan.with_sampler(|sampler| guesses.add(analysis, planner, sampler, is_tested));
         }
         guesses
     }
 
-    fn add(&mut self, analysis: &Analysis, sampler: &Sampler, is_tested: bool) {
+    fn add(&mut self, analysis: &Analysis, planner: &Planner, sampler: &Sampler, is_tested: bool) {
         let test_plan = sampler.test_plan;
         let config = sampler.configuration().unwrap_or_default();
-        for path in test_plan.rows() {
+        // The run does not guess these, but asks for them.
+        let unverifiable = test_plan.unverifiable_keys();
+        for path in test_plan
+            .rows()
+            .into_iter()
+            .filter(|path| !unverifiable.contains(path))
+        {
             let has_rule = test_plan
                 .rules
                 .get(&path)
@@ -59,16 +69,27 @@ impl Guesses {
                 .get(&path)
                 .or(test_plan.unused_references.get(&path));
             let hint = free_value_hint(sampler, &path);
+            let form = reference.and_then(|reference| {
+                let target = planner.test_plan(&reference.type_name)?;
+                let short_name = analysis.short(&target.type_name);
+                Form::of_reference((&path, test_plan.attribute(&path)?), &target, short_name)
+            });
             let section = match (reference, &hint) {
-                (Some(reference), _) if is_tested || reference.is_needed => &mut self.targets,
+                (Some(reference), _) if !is_tested && !reference.is_needed => continue,
+                (Some(_), _) if form.is_some() => &mut self.formed_targets,
+                (Some(_), _) => &mut self.targets,
                 (None, Some(_)) if is_in_create => &mut self.required,
                 (None, Some(_)) if is_tested && has_sample(sampler, &path) => &mut self.optional,
                 _ => continue,
             };
-            let keys = match reference {
-                Some(reference) => format!("reference: {}", analysis.short(&reference.type_name)),
-                None => values_for(test_plan.attribute(&path)).to_owned(),
+            let keys = match (&form, reference) {
+                (Some(form), _) => format!("reference: {}", form.name()),
+                (None, Some(reference)) => {
+                    format!("reference: {}", analysis.short(&reference.type_name))
+                }
+                (None, None) => values_for(test_plan.attribute(&path)).to_owned(),
             };
+            self.forms.extend(form);
             let types = section.entry(Guess { path, keys, hint }).or_default();
             types.insert(analysis.short(&test_plan.type_name).to_owned());
         }
@@ -79,8 +100,23 @@ impl Guesses {
         let values =
             "a made-up value for these. Add the rule if the server takes only certain values";
         section_text(targets, &self.targets)
+            + &self.forms_text()
             + &section_text(&format!("Each create gets {values}"), &self.required)
             + &section_text(&format!("Updates get {values}"), &self.optional)
+    }
+
+    fn forms_text(&self) -> String {
+        if self.forms.is_empty() {
+            return String::new();
+        }
+        let title = "By its name or description, each of these references needs a target with another value than the test's";
+        let entries = self
+            .forms
+            .iter()
+            .map(|form| format!("  - {}\n", form.entry()));
+        section_text(title, &self.formed_targets)
+            + "Add each such rule with its form, which goes under `fixtures`:\n"
+            + &String::from_iter(entries)
     }
 }
 

@@ -1,13 +1,15 @@
 //! Finds, without a server, the arguments that the live test will not be able to try. `text` prints them, also as a draft
-//! of the overrides file. `guesses` lists the values that a server may refuse, and `mistakes` checks the user's own.
+//! of the overrides file. `guesses` lists the values that a server may refuse, `forms` the targets that need other
+//! values, and `mistakes` checks the user's own.
 
 mod certainty;
+mod forms;
 mod guesses;
 mod mistakes;
 mod text;
 
 pub use mistakes::InvalidValues;
-pub use text::{SKIP_VARIANT, rule_line, type_pattern, values_for};
+pub use text::{SKIP_VARIANT, rule_line, type_pattern, typed_by, values_for};
 
 use crate::body;
 use crate::options::{Options, Selection};
@@ -323,9 +325,9 @@ pub fn is_other_variant(test_plan: &TestPlan, config: &Json, name: &str) -> bool
 
 /// What an argument without a sample needs, if anything.
 fn lack(planner: &Planner, test_plan: &TestPlan, config: &Json, path: &str) -> Option<Lack> {
-    if let Some(([kind, id], reason)) = test_plan.pair(path).zip(test_plan.pair_advice(path))
-        && !test_plan.is_overridden(id)
-        && !test_plan.is_key(id)
+    if let Some(([kind, id], reason)) = test_plan
+        .untyped_pair(path)
+        .zip(test_plan.pair_advice(path))
     {
         // One rule for the id gives both their values.
         return (path == id).then(|| Lack::TypedTarget {

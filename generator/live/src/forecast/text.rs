@@ -140,9 +140,7 @@ impl Cause {
             Lack::Fixture { .. } => return None,
             Lack::Existing { target, .. } => &format!("skip: the test cannot create {target}"),
             Lack::Target(_) => "reference: RESOURCE",
-            Lack::TypedTarget { kind, .. } => {
-                &format!("typed_by: {kind}, targets: {{VALUE: RESOURCE}}")
-            }
+            Lack::TypedTarget { kind, .. } => &typed_by(kind),
             Lack::Value | Lack::FreeValue | Lack::SecondValue | Lack::Scope(_) => self.values,
             Lack::Always => "always: true",
             Lack::Variant => SKIP_VARIANT,
@@ -159,6 +157,11 @@ impl Cause {
 /// `{match: "rack:width", values: [19, 23]}`
 pub fn rule_line(types: &str, path: &str, keys: &str) -> String {
     format!("{{match: \"{types}:{path}\", {keys}}}")
+}
+
+/// The keys of a rule to fill in for an id whose type is named by the argument `kind`.
+pub fn typed_by(kind: &str) -> String {
+    format!("typed_by: {kind}, targets: {{VALUE: RESOURCE}}")
 }
 
 /// The `values` of a rule to fill in, in the shape that the argument takes.

@@ -27,6 +27,14 @@ impl TestPlan {
         (is_given && !self.is_skipped(id) || has_target).then(|| pair.clone())
     }
 
+    /// The [`Self::pair`], if one rule with `typed_by` would give it the target that it lacks.
+    pub fn untyped_pair(&self, path: &str) -> Option<&[String; 2]> {
+        let pair @ [_, id] = self.pair(path)?;
+        let is_open =
+            self.pair_advice(path).is_some() && !self.is_overridden(id) && !self.is_key(id);
+        is_open.then_some(pair)
+    }
+
     /// What the user must give, if `path` belongs to a pair without a target.
     pub fn pair_advice(&self, path: &str) -> Option<String> {
         let [kind, id] = self.pair(path)?;

@@ -3,7 +3,9 @@
 use super::ResourceReport;
 use super::resource::Writer;
 use crate::body;
-use crate::forecast::{SKIP_VARIANT, is_other_variant, rule_line, type_pattern, values_for};
+use crate::forecast::{
+    SKIP_VARIANT, is_other_variant, rule_line, type_pattern, typed_by, values_for,
+};
 use crate::outcome::{Cell, Step};
 use crate::plan::{Planner, TestPlan};
 use std::collections::{BTreeMap, BTreeSet};
@@ -91,6 +93,10 @@ impl Writer<'_> {
                 .fixtures
                 .insert(analysis.short(&target.type_name).to_owned());
             return;
+        }
+        if let Some([kind, id]) = test_plan.untyped_pair(&path) {
+            let type_name = analysis.short(self.type_name).to_owned();
+            return advice.rules.push((type_name, id.clone(), typed_by(kind)));
         }
         let lacks_value = |step: &Step| {
             *step != Step::Remove && matches!(outcome.cell(*step, &path), Some(Cell::NotTried(_)))
