@@ -23,7 +23,7 @@ pub(crate) fn binding(resource: &model::Resource) -> declared::Binding {
         update: optional(&operations.update),
         delete: optional(&operations.delete),
         list: optional(&operations.list),
-        then: slice(resource.roles().map(further_request)),
+        then: slice(operations.then.iter().map(further_request)),
         path_parameters: path_parameters(all.flatten()),
         from_provider: pairs(
             &resource
@@ -87,13 +87,13 @@ pub(crate) fn binding(resource: &model::Resource) -> declared::Binding {
     waiting::waiting(built, &resource.waiting)
 }
 
-fn further_request((then, role): (&model::Then, ThenRole<'_>)) -> declared::Then {
+fn further_request(then: &model::Then) -> declared::Then {
     let call = operation(&then.call);
-    let step = |when: model::When| same_variant!(when, When => When: Create Update Either BeforeDelete Delete);
-    match role {
-        ThenRole::FollowUp(when) => declared::Then::FollowUp(step(when), call),
-        ThenRole::Switch(when, effect) => switch(step(when), call, &effect),
-        ThenRole::Read(supplied) => declared::further_read(call.always(&[]), texts(supplied)),
+    let when = same_variant!(then.when, When => When: Create Update Either BeforeDelete Delete);
+    match &then.role {
+        ThenRole::FollowUp => declared::Then::FollowUp(when, call),
+        ThenRole::Switch(effect) => switch(when, call, effect),
+        ThenRole::Read(supplied) => declared::further_read(call, texts(supplied)),
         ThenRole::Member => declared::member_edit(call),
     }
 }

@@ -20,7 +20,7 @@
 //! | How do Terraform and its registry see a type? | `layout`, `twins`, `state`, `page` |
 //! | Why was something decided, and how surely? | `reasons`, `facts`, `confidence` |
 //! | Which other operations may concern an object? | `unused_updates`, `parents` |
-//! | Which format does `model.yaml` have, and how is an older one read? | `format`, `migration` |
+//! | Which format does `model.yaml` have, and how is an older one read? | `format`, `format_4`, `migration` |
 
 mod action;
 mod attribute_map;
@@ -41,6 +41,7 @@ mod expressions;
 mod extensions;
 mod facts;
 mod format;
+mod format_4;
 mod identity;
 mod keyed_map;
 mod kind;
@@ -123,7 +124,7 @@ pub use path_parameter::PathParameter;
 pub use precondition::IfMatch;
 pub use reasons::{NEEDED, Reason, Reasons};
 pub use reset::Reset;
-pub use role::ThenRole;
+pub use role::{Then, ThenRole};
 pub use search::Search;
 pub use server::{Endpoint, Server, Variable};
 pub use setting::Setting;
@@ -132,7 +133,7 @@ pub use slot::Slot;
 pub use state::{LAST_VERSION, Migration, State, Upgrade, import_names};
 #[doc(hidden)]
 pub use switch::{Switch, Switched};
-pub use update::{Body, Clear, Mask, Then, When, mentioned, set_of_element};
+pub use update::{Body, Clear, Mask, When, mentioned, set_of_element};
 pub use validator::{Form, Validator};
 pub use waiting::{Consistency, LifeStep, Poll, Sign, Wait, Waiting};
 pub use wire_form::WireForm;

@@ -3,7 +3,7 @@
 //! They are taken from the model in the form that `model.yaml` stores, which omits defaults, so a new version of `gen`
 //! gives the same ones. A change of this file makes every stored review and proof stale.
 
-use gen_model::model::{Attribute, AttributeMap, Fact, Kind, Provider};
+use gen_model::model::{Attribute, AttributeMap, Fact, Kind, Operations, Provider, Switch};
 use serde_json::{Value as Json, json};
 
 /// The facts that the runtime acts on, by names that never change.
@@ -77,4 +77,18 @@ fn without_sources(value: Json) -> Json {
             .collect(),
         scalar => scalar,
     }
+}
+
+/// The effect of the request at `index` of `then`, as format 4 stored it.
+pub fn switch(index: usize, switch: &Switch) -> Json {
+    let mut stored = json!(switch);
+    stored["then"] = json!(index);
+    stored
+}
+
+/// Those of all requests that have one.
+pub fn switches(operations: &Operations) -> Vec<Json> {
+    let requests = operations.then.iter().enumerate();
+    let all = requests.filter_map(|(index, then)| Some(switch(index, then.switch()?)));
+    all.collect()
 }

@@ -366,7 +366,7 @@ fn further(resource: &Resource, then: &Then) -> Vec<Claim> {
         attribute: Some(address.to_owned()),
         ..claim(key, format!("`{call}` {effect} `{address}`"))
     };
-    if let Some(switch) = resource.switch_of(then) {
+    if let Some(switch) = then.switch() {
         return switch
             .sets
             .keys()
@@ -377,7 +377,7 @@ fn further(resource: &Resource, then: &Then) -> Vec<Claim> {
     if let Some(element) = layout.inputs.iter().find_map(elements::parse) {
         return vec![about("members", element.effect(), element.list)];
     }
-    if !then.supplied().is_empty() {
+    if then.is_read() {
         let names = then.supplied().join("`, `");
         return vec![claim("read", format!("`{call}` returns `{names}`"))];
     }

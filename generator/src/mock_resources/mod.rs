@@ -100,8 +100,7 @@ fn describe(resource: &Resource, keeps_deleted: bool) -> description::Resource {
     let switched = Vec::from_iter(
         resource
             .switches()
-            .into_iter()
-            .flat_map(|switch| switch.sets),
+            .flat_map(|(_, switch)| switch.sets.clone()),
     );
     for (address, _) in switched
         .iter()

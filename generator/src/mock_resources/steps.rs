@@ -120,7 +120,7 @@ fn read(resource: &Resource, operation: &Operation, role: Role) -> Step {
 
 fn further(resource: &Resource, then: &Then) -> Step {
     let operation = &then.call;
-    if !then.supplied().is_empty() {
+    if then.is_read() {
         // For a further read, `wraps` is the response's location in the object.
         let (part, role) = match operation.wraps.strip_suffix("/*") {
             Some(list) => (list, Role::ListPart),
@@ -132,8 +132,8 @@ fn further(resource: &Resource, then: &Then) -> Step {
             ..addressed(resource, operation, &Layout::of(operation, ""), role)
         };
     }
-    if let Some(switch) = resource.switch_of(then) {
-        return switching(resource, operation, &switch);
+    if let Some(switch) = then.switch() {
+        return switching(resource, operation, switch);
     }
     let waits = &resource.waiting.waits;
     let creates_differ = waits.iter().any(|wait| wait.after == [LifeStep::Create]);

@@ -2,9 +2,10 @@
 
 use super::{files, report};
 
-/// The module that decodes stored reasons, the scores that become reasons, and `gen explain`, which prints them.
-const READERS: [&str; 3] = [
+/// The modules that decode stored reasons, the scores that become reasons, and `gen explain`, which prints them.
+const READERS: [&str; 4] = [
     "generator/model/src/model/facts",
+    "generator/model/src/model/format_4",
     "generator/lower/src/infer/score.rs",
     "generator/lower/src/report/explain",
 ];
@@ -71,7 +72,7 @@ const PRINTERS: [&str; 15] = [
 const OTHER_NAMES: [&str; 3] = ["PAGINATION.names()", "block.names()", "relation.names()"];
 
 const FACTS_WITH_DATA: &str = "EntryDigests Expression ImportExample MappedByRule MappedEntry MappedReference MaxProperties Noun \
-    Paired PageText PathPattern Polled ReadAs ReadOnlyProperties RefersTo RequestExample SentAs SplitVariant Switch";
+    Paired PageText PathPattern Polled ReadAs ReadOnlyProperties RefersTo RequestExample SentAs SplitVariant";
 
 fn handles_data(name: &str, text: &str) -> bool {
     let code = OTHER_NAMES
@@ -95,7 +96,8 @@ fn data_in_reasons_has_one_writer_and_reader() {
     let mut found = Vec::new();
     for (name, text) in files("generator", ".rs") {
         let is_test = name.contains("tests") || name.contains("kitchen_sink");
-        if !is_test && !name.starts_with(READERS[0]) && handles_data(&name, &text) {
+        let is_decoder = READERS[..2].iter().any(|one| name.starts_with(one));
+        if !is_test && !is_decoder && handles_data(&name, &text) {
             found.push(format!("{name}: uses the text of a reason; give it a type in `facts/data.rs`, or list it in `PRINTERS`"));
         }
     }

@@ -229,7 +229,7 @@ fn new_switches_are_compatible_and_another_effect_is_breaking() {
         ["changed `sets` or `requires` of `POST /widgets/{id}/start`"]
     );
     let undone = &next(Some(&other), "at: /widgets").resources["acme_widget"];
-    assert_eq!(undone.switches(), []);
+    assert_eq!(undone.switches().count(), 0);
     assert_eq!(
         undone.attributes["state"].presence,
         generator::model::Presence::Computed

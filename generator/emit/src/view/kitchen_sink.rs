@@ -295,7 +295,7 @@ pub fn provider(text: &str) -> Provider {
                 ..call(Method::Delete)
             }),
             list: Some(call(Method::Get)),
-            then: then::requests(&call(Method::Post)),
+            then: then::requests(&call(Method::Post), text),
         },
         from_provider: addresses::from_provider("string"),
         import: vec!["string".to_owned(), "integer".to_owned()],
@@ -327,7 +327,7 @@ pub fn provider(text: &str) -> Provider {
         .iter()
         .flat_map(|places| places.split(' ').map(str::to_owned))
         .collect(),
-        reasons: vec![Fact::RefreshesFromList.because(text), Fact::KeepsOmitted.because(text), Fact::ExactWrites.because(text), Reason::of(MaxProperties(1)), Reason::of(ReadOnlyProperties(vec![&format!("/{text}")])), waiting::poll(text), waiting::switch(text), Reason::of(Expression { key: Converts::Itself.key(Direction::FromResponse), source: text }), Reason {
+        reasons: vec![Fact::RefreshesFromList.because(text), Fact::KeepsOmitted.because(text), Fact::ExactWrites.because(text), Reason::of(MaxProperties(1)), Reason::of(ReadOnlyProperties(vec![&format!("/{text}")])), waiting::poll(text), Reason::of(Expression { key: Converts::Itself.key(Direction::FromResponse), source: text }), Reason {
             rule: "text".to_owned(),
             because: text.to_owned(),
         }],

@@ -14,8 +14,7 @@ const PAUSES: [u64; 5] = [0, 1, 2, 4, 8];
 
 pub(super) fn routes(resource: &Resource, is_wanted: fn(When) -> bool) -> Vec<Route> {
     let requests = resource.operations.then.iter();
-    let switches =
-        requests.filter(|then| is_wanted(then.when) && resource.switch_of(then).is_some());
+    let switches = requests.filter(|then| is_wanted(then.when) && then.switch().is_some());
     switches
         .map(|then| Route::to_object(&then.call, resource))
         .collect()

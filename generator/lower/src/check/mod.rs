@@ -131,6 +131,15 @@ fn check_resource(name: &str, resource: &Resource, findings: &mut Findings) {
     }
     for then in &resource.operations.then {
         operation::check(name, "then", &then.call, &resource.attributes, findings);
+        for supplied in then.supplied() {
+            operation::require_attribute(
+                (name, "then"),
+                &then.call.call(),
+                supplied,
+                &resource.attributes,
+                findings,
+            );
+        }
         if let Some((list, _)) = then.edited_object()
             && let Some(attribute) = resource.attributes.get(list)
         {
@@ -224,15 +233,7 @@ fn set_by_parameters<'a>(
 }
 
 fn check_switches(name: &str, resource: &Resource, findings: &mut Findings) {
-    for switch in resource.switches() {
-        let Some(then) = resource.operations.then.get(switch.then) else {
-            findings.add(
-                name,
-                "then",
-                "`sets` belongs to a request that does not exist",
-            );
-            continue;
-        };
+    for (then, switch) in resource.switches() {
         for address in switch.addresses() {
             if resource.attributes.find_single(address).is_none() {
                 let what = format!(

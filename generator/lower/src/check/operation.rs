@@ -147,7 +147,7 @@ fn require_scalar(
 }
 
 /// The type of the attribute `name` that `call` needs. Reports an error if there is none.
-fn require_attribute(
+pub(super) fn require_attribute(
     (owner, key): (&str, &str),
     call: &str,
     name: &str,

@@ -1,6 +1,8 @@
 //! Gives reports one view, [`Entity`], of resources, data sources, actions and ephemeral resources.
 
-use crate::model::{Attribute, AttributeMap, Confidence, Doubt, Operation, Provider, Reason};
+use crate::model::{
+    Attribute, AttributeMap, Confidence, Doubt, Operation, Provider, Reason, ThenRole,
+};
 use serde::Serialize;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
@@ -48,12 +50,10 @@ impl<'a> Entity<'a> {
                 ("list", operations.list.as_ref()),
                 ("find", resource.find.as_ref()),
             ]);
-            calls.extend(operations.then.iter().map(|then| {
-                match (then.supplied(), then.edited()) {
-                    ([], None) => ("then", &then.call),
-                    ([], Some(_)) => ("members", &then.call),
-                    _ => ("read", &then.call),
-                }
+            calls.extend(operations.then.iter().map(|then| match then.role {
+                ThenRole::FollowUp | ThenRole::Switch(_) => ("then", &then.call),
+                ThenRole::Member => ("members", &then.call),
+                ThenRole::Read(_) => ("read", &then.call),
             }));
             Self {
                 mode: Mode::Resource,

@@ -1,19 +1,15 @@
 //! Finds the writes that differ with `exact_writes`.
 
-use super::{Attribute, Body, Kind, Method, Operation, Resource, Then};
+use super::{Attribute, Body, Kind, Method, Operation, Resource, Then, ThenRole};
 
 impl Resource {
     /// What can go wrong without `exact_writes`; `None` if that key changes nothing.
     #[doc(hidden)]
     pub fn risk_of_inexact_writes(&self) -> Option<String> {
-        let switches = self.switches();
-        let mut follow_ups = self.operations.then.iter().enumerate();
-        let of_follow_up = follow_ups.find_map(|(index, then)| {
-            let is_switch = switches.iter().any(|switch| switch.then == index);
-            if is_switch || !then.supplied().is_empty() {
-                return None;
-            }
-            self.risk_of_follow_up(then)
+        let mut requests = self.operations.then.iter();
+        let of_follow_up = requests.find_map(|then| match then.role {
+            ThenRole::FollowUp | ThenRole::Member => self.risk_of_follow_up(then),
+            ThenRole::Switch(_) | ThenRole::Read(_) => None,
         });
         let of_update = || self.risk_of_update(self.operations.update.as_ref()?);
         of_follow_up
@@ -40,7 +36,7 @@ impl Resource {
             ));
         }
         let is_read_there = self.operations.then.iter().any(|read| {
-            !read.supplied().is_empty()
+            read.is_read()
                 && read.call.wraps.is_empty()
                 && literals(&read.call.path).eq(literals(&then.call.path))
         });

@@ -216,8 +216,6 @@ facts! {
     CreateOption = "mapping.create_option",
     /// Its entry or a rule has `inferred: keep`.
     KeepsInferred = "mapping.inferred",
-    /// It carries the effect of a follow-up request.
-    Switch = "mapping.sets",
     /// Its requests leave out what the plan does not change, and those around its delete must succeed.
     ExactWrites = "writes.exact",
 }

@@ -1,14 +1,14 @@
 //! The format version of a serialized model, and the release that wrote it. They describe the file, so they are no fields of
 //! [`Provider`].
 
-use super::Provider;
+use super::{Provider, format_4};
 use serde::de::value::{MapAccessDeserializer, StrDeserializer};
 use serde::de::{DeserializeSeed, Error, MapAccess, Visitor};
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 use std::fmt;
 
 /// The format that is written; all earlier ones are read. Raise it in each release that adds a field or variant.
-pub const FORMAT_VERSION: u64 = 4;
+pub const FORMAT_VERSION: u64 = 5;
 
 /// The top-level key of the version. A model without it has version 1.
 pub const FORMAT_KEY: &str = "format_version";
@@ -51,16 +51,24 @@ impl<'de> Visitor<'de> for FileVisitor {
     }
 
     fn visit_map<A: MapAccess<'de>>(self, map: A) -> Result<Provider, A::Error> {
-        let mut entries = WithoutHeader { map, release: None };
+        let mut entries = WithoutHeader {
+            map,
+            format: 1,
+            release: None,
+        };
         let mut model = Provider::deserialize(MapAccessDeserializer::new(&mut entries))?;
+        if entries.format <= format_4::VERSION {
+            format_4::migrate(&mut model).map_err(Error::custom)?;
+        }
         model.migrate(entries.release.as_deref());
         Ok(model)
     }
 }
 
-/// Checks the version, notes the release, and passes all other entries on.
+/// Checks and notes the version, notes the release, and passes all other entries on.
 struct WithoutHeader<A> {
     map: A,
+    format: u64,
     release: Option<String>,
 }
 
@@ -82,6 +90,7 @@ impl<'de, A: MapAccess<'de>> MapAccess<'de> for WithoutHeader<A> {
                         let message = format!("format version {version} is too new: upgrade gen");
                         return Err(Error::custom(message));
                     }
+                    self.format = version;
                     seed
                 }
                 Some(Entry::Release(seed)) => {

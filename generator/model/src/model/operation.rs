@@ -127,7 +127,7 @@ pub struct Operation {
     /// The header for an idempotency key.
     #[serde(default, skip_serializing_if = "String::is_empty")]
     pub idempotency_key: String,
-    /// Attributes that a partial body has although they do not change. For a `GET` of `then`, those that it returns.
+    /// Attributes that a partial body has although they do not change.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub always: Vec<String>,
 }

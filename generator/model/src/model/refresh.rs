@@ -30,11 +30,7 @@ impl Resource {
             Some("its read or its list is not a `GET`")
         } else if !self.hooks.is_empty() {
             Some("it has hooks")
-        } else if operations
-            .then
-            .iter()
-            .any(|then| !then.supplied().is_empty())
-        {
+        } else if operations.then.iter().any(|then| then.is_read()) {
             Some("it has further reads")
         } else if writes.any(|one| matches!(one.if_match, Some(IfMatch::Known | IfMatch::Needed))) {
             Some("its writes need the `ETag` of a read")

@@ -1,6 +1,6 @@
-//! The effects of the follow-up requests that switch a value, which a resource's reasons store.
+//! The effects of the follow-up requests that switch a value.
 
-use super::{Fact, Kind, Literal, Reason, Resource, Then, Validator};
+use super::{Kind, Literal, Resource, Then, Validator};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 use std::fmt;
@@ -18,10 +18,8 @@ pub enum Switched {
 
 /// The `sets` and `requires` of one follow-up request, by dotted address.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
+#[serde(deny_unknown_fields)]
 pub struct Switch {
-    /// The index of the request in `then`.
-    pub then: usize,
     pub sets: BTreeMap<String, Switched>,
     /// The values of which each attribute must have one before the request.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
@@ -59,10 +57,10 @@ impl Switch {
         all.flat_map(|(address, values)| values.iter().map(move |value| (address, value)))
     }
 
-    pub fn renamed(self, renamed: &dyn Fn(&str) -> String) -> Self {
-        let (sets, requires) = (self.sets.into_iter(), self.requires.into_iter());
+    pub fn renamed(&self, renamed: &dyn Fn(&str) -> String) -> Self {
+        let Self { sets, requires } = self.clone();
+        let (sets, requires) = (sets.into_iter(), requires.into_iter());
         Self {
-            then: self.then,
             sets: sets.map(|(name, value)| (renamed(&name), value)).collect(),
             requires: requires
                 .map(|(name, values)| (renamed(&name), values))
@@ -89,41 +87,28 @@ impl fmt::Display for Switch {
 
 #[doc(hidden)]
 impl Resource {
-    pub fn switches(&self) -> Vec<Switch> {
-        Reason::all(&self.reasons).collect()
+    /// The requests with a declared effect, in their order.
+    pub fn switches(&self) -> impl Iterator<Item = (&Then, &Switch)> + Clone {
+        let requests = self.operations.then.iter();
+        requests.filter_map(|then| Some((then, then.switch()?)))
     }
 
-    pub fn set_switches(&mut self, switches: impl IntoIterator<Item = Switch>) {
-        self.reasons.retain(|reason| !reason.is(Fact::Switch));
-        let reasons = switches.into_iter().map(Reason::of);
-        self.reasons.extend(reasons);
-    }
-
-    pub fn rename_switched(&mut self, renamed: &dyn Fn(&str) -> String) {
-        let switches = self.switches().into_iter();
-        self.set_switches(switches.map(|switch| switch.renamed(renamed)));
-    }
-
-    /// The effect of `then`, which is borrowed from this resource.
-    pub fn switch_of(&self, then: &Then) -> Option<Switch> {
-        let mut requests = self.operations.then.iter();
-        let index = requests.position(|other| std::ptr::eq(other, then))?;
-        self.switches()
-            .into_iter()
-            .find(|switch| switch.then == index)
+    /// The addresses that those set, once for each request.
+    pub fn switched_addresses(&self) -> Vec<String> {
+        let all = self.switches().flat_map(|(_, switch)| switch.sets.keys());
+        all.cloned().collect()
     }
 
     /// The requests of a create or an update that switch the attribute at `address` or a part of it, with their effects.
     pub fn switches_at(&self, address: &str) -> Vec<(&Then, Switched)> {
         let (inside, mut found) = (format!("{address}."), Vec::new());
-        for switch in self.switches() {
-            let request = self.operations.then.get(switch.then);
-            let Some(then) = request.filter(|then| !then.when.is_of_deletion()) else {
+        for (then, switch) in self.switches() {
+            if then.when.is_of_deletion() {
                 continue;
-            };
-            for (own, effect) in switch.sets {
+            }
+            for (own, effect) in &switch.sets {
                 if own == address || own.starts_with(&inside) {
-                    found.push((then, effect));
+                    found.push((then, effect.clone()));
                 }
             }
         }
@@ -136,7 +121,7 @@ impl Resource {
 
     /// Limits each attribute that is only switched to constants to those, so that a test chooses values that it can reach.
     pub fn limited_to_switched_values(mut self) -> Self {
-        for address in self.switches().iter().flat_map(|switch| switch.sets.keys()) {
+        for address in &self.switched_addresses() {
             let constants = self.switched_constants(address);
             let takes_any = self
                 .switches_at(address)

@@ -1,6 +1,5 @@
-//! The model of request bodies and updates: what is sent, update masks, cleared values and further (`then`) requests.
+//! The model of request bodies and updates: what is sent, update masks, cleared values and the steps of further requests.
 
-use super::{Argument, Method, Operation};
 use serde::{Deserialize, Serialize};
 use tfsdk_conventions::placeholder::{ElementEdit, Side};
 
@@ -55,14 +54,6 @@ impl Clear {
     }
 }
 
-/// A further request that accompanies a lifecycle step.
-#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-#[serde(deny_unknown_fields)]
-pub struct Then {
-    pub when: When,
-    pub call: Operation,
-}
-
 /// The lifecycle step that a further request accompanies.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
@@ -83,53 +74,6 @@ impl When {
     /// Whether it goes with deletions.
     pub fn is_of_deletion(self) -> bool {
         matches!(self, When::BeforeDelete | When::Delete)
-    }
-}
-
-impl Then {
-    /// The attributes that its body has, by their dotted addresses.
-    pub fn carried(&self) -> Vec<&str> {
-        match &self.call.body {
-            _ if !self.supplied().is_empty() => Vec::new(),
-            Body::Only(names) => names.iter().map(String::as_str).collect(),
-            Body::Fixed(text) => mentioned(text),
-            _ => Vec::new(),
-        }
-    }
-
-    /// The attributes that it returns, if it is a further read.
-    pub fn supplied(&self) -> &[String] {
-        let has_no_object = !self.call.sends_object() && !matches!(self.call.body, Body::Only(_));
-        match self.call.method {
-            Method::Get => &self.call.always,
-            Method::Post if has_no_object => &self.call.always,
-            _ => &[],
-        }
-    }
-
-    /// The list of objects of which it adds, updates or removes one, through a placeholder such as `NAME.to-add`.
-    pub fn edited_object(&self) -> Option<(&str, ElementEdit)> {
-        let (list, edit, _) = self.call.inputs().find_map(ElementEdit::parse)?;
-        Some((list, edit))
-    }
-
-    /// The collection of which it changes one element: that list, or the set of `NAME.added` or `NAME.removed`.
-    pub fn edited(&self) -> Option<&str> {
-        let in_body = match &self.call.body {
-            Body::Fixed(text) => text.as_str(),
-            _ => "",
-        };
-        let in_body = in_body.split("\"{").skip(1);
-        let in_body = in_body.filter_map(|rest| Some(rest.split_once("}\"")?.0));
-        let in_query = self.call.arguments().filter_map(|one| match one {
-            Argument::Attribute(name) => Some(name.as_str()),
-            _ => None,
-        });
-        let in_path = self.call.path_parameters.values().map(String::as_str);
-        in_path
-            .chain(in_query)
-            .chain(in_body)
-            .find_map(set_of_element)
     }
 }
 

@@ -153,11 +153,14 @@ impl<'a> Behaviour<'a> {
     fn lifecycle(&self, managed: Managed<'a>) -> Parts {
         let mut resource = managed.resource.clone();
         resource.attributes = Default::default();
+        resource.operations = resource.operations.without_roles();
         canonical::omit_default_import(&mut resource);
         for former in &mut resource.state.moved_from {
             *former = self.mask_type_prefix(former);
         }
         let mut settings = effective(json!(resource), &resource.reasons);
+        settings["mapping.sets"] =
+            one_or_all(crate::digest::switches(&managed.resource.operations));
         let defaulted = self.model.extensions.defaulted(managed.type_name);
         settings["default_values"] = defaulted.collect();
         if let Some(own) = self.model.extensions.safeguards.get(managed.name()) {
@@ -255,14 +258,20 @@ fn effective(mut stored: Json, reasons: &[Reason]) -> Json {
             facts.entry(rule).or_default().push(data);
         }
     }
-    for (rule, mut data) in facts {
-        data.dedup();
-        stored[rule] = match &data[..] {
-            [only] => only.clone(),
-            several => json!(several),
-        };
+    for (rule, data) in facts {
+        stored[rule] = one_or_all(data);
     }
     stored
+}
+
+/// Null for none.
+fn one_or_all(mut all: Vec<Json>) -> Json {
+    all.dedup();
+    match &all[..] {
+        [] => Json::Null,
+        [only] => only.clone(),
+        several => json!(several),
+    }
 }
 
 /// Removes the members at a dotted path.

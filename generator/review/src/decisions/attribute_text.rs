@@ -187,7 +187,7 @@ fn sending_apart(managed: Managed<'_>, address: &str, attribute: &Attribute) -> 
     let (of_others, own): (Vec<&Then>, Vec<&Then>) = managed
         .follow_ups_with(address)
         .filter(names_it)
-        .partition(|then| resource.switch_of(then).is_some());
+        .partition(|then| then.switch().is_some());
     let is_in_main = attribute.sent != Sent::Never;
     let also = if is_in_main { "also " } else { "" };
     if !own.is_empty() {

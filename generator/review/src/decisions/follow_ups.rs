@@ -4,7 +4,6 @@
 
 use super::writes::has_body;
 use super::{Decided, Managed, request};
-use crate::row::Label;
 use crate::spelling::{series, words};
 use gen_model::diagnostic::harmless;
 use gen_model::model::{
@@ -19,14 +18,14 @@ pub fn row<'a>(managed: Managed<'_>, then: &'a Then) -> Decided<'a> {
     let subject = format!("{method} {}", request::filled_path(&then.call));
     // Their order matters too.
     let mut all = resource.operations.then.iter();
-    let position = all.position(|other| other == then);
-    let switch = resource.switch_of(then);
-    let decision = match &switch {
-        Some(switch) => json!([then.when, position, switch]),
+    let position = all.position(|other| other.without_role() == then.without_role());
+    let own_index = resource.operations.then.element_offset(then);
+    let decision = match own_index.zip(then.switch()) {
+        Some((index, switch)) => json!([then.when, position, crate::digest::switch(index, switch)]),
         None => json!([then.when, position]),
     };
-    let mut decided = request::row(Label::Then, &subject, &then.call, decision);
-    let mut details = match &switch {
+    let mut decided = request::row_of_further(&subject, then, decision);
+    let mut details = match then.switch() {
         _ if then.when.is_of_deletion() && !managed.sends_delete() => {
             vec!["never sent, as a destroy sends no delete".to_owned()]
         }
@@ -47,7 +46,7 @@ pub fn row<'a>(managed: Managed<'_>, then: &'a Then) -> Decided<'a> {
 fn takes_only_element(then: &Then) -> bool {
     let call = &then.call;
     let has_star = call.unwraps.split('/').any(|step| step == "*");
-    !then.supplied().is_empty() && has_star && !call.wraps.ends_with("/*")
+    then.is_read() && has_star && !call.wraps.ends_with("/*")
 }
 
 fn occasions(resource: &Resource, then: &Then) -> Vec<String> {
@@ -261,8 +260,9 @@ fn of_switch(resource: &Resource, when: When, switch: &Switch) -> Vec<String> {
 fn unmet_requirement(resource: &Resource, when: When, switch: &Switch, address: &str) -> String {
     let others = resource.switches_at(address);
     let has_route = others.iter().any(|(other, _)| {
-        let other = resource.switch_of(other);
-        other.is_some_and(|other| other.then != switch.then)
+        other
+            .switch()
+            .is_some_and(|other| !std::ptr::eq(other, switch))
     });
     match (has_route, when.is_of_deletion()) {
         (false, true) => "it is skipped".to_owned(),

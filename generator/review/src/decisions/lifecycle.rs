@@ -101,8 +101,7 @@ fn update(managed: Managed<'_>) -> Decided<'_> {
     let resource = managed.resource;
     let Some(call) = &resource.operations.update else {
         let mut follow_ups = resource.operations.then.iter();
-        let has_writes =
-            follow_ups.any(|then| then.when.is_after_update() && then.supplied().is_empty());
+        let has_writes = follow_ups.any(|then| then.when.is_after_update() && !then.is_read());
         let may_read = has_writes && resource.operations.read.is_some();
         return Row::new(Label::Update, "", "none: no update operation is used")
             .with_details(
@@ -244,7 +243,7 @@ fn further_occasions(managed: Managed<'_>, wait: &Wait) -> Vec<String> {
     let is_after = |step: LifeStep| wait.after.contains(&step);
     let has_follow_up = |test: fn(When) -> bool| {
         let mut follow_ups = operations.then.iter();
-        follow_ups.any(|then| test(then.when) && then.supplied().is_empty())
+        follow_ups.any(|then| test(then.when) && !then.is_read())
     };
     let is_of_updates =
         is_after(LifeStep::Update) || operations.update.is_none() && is_after(LifeStep::Create);

@@ -4,7 +4,7 @@ use super::writes::has_body;
 use super::{About, Decided};
 use crate::row::{Label, Row};
 use crate::spelling::{self, word, words};
-use gen_model::model::{Argument, Body, IfMatch, Method, Operation, Pages, Told};
+use gen_model::model::{Argument, Body, IfMatch, Method, Operation, Pages, Then, Told};
 use serde_json::{Value as Json, json};
 use tfsdk_conventions::Template;
 use tfsdk_conventions::{fold, placeholder, secret};
@@ -29,6 +29,13 @@ pub fn row<'a>(label: Label, subject: &str, call: &'a Operation, extra: Json) ->
         )]);
     }
     let about = About::Request(call);
+    Decided { row, about }
+}
+
+/// The same for a request of `then`.
+pub fn row_of_further<'a>(subject: &str, then: &'a Then, extra: Json) -> Decided<'a> {
+    let row = row(Label::Then, subject, &then.without_role().call, extra).row;
+    let about = About::Request(&then.call);
     Decided { row, about }
 }
 

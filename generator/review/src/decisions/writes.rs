@@ -77,8 +77,7 @@ impl<'a> Managed<'a> {
     pub(super) fn switches_before_delete(self) -> bool {
         let mut follow_ups = self.resource.operations.then.iter();
         self.sends_delete()
-            && follow_ups
-                .any(|then| then.when.is_of_deletion() && self.resource.switch_of(then).is_some())
+            && follow_ups.any(|then| then.when.is_of_deletion() && then.switch().is_some())
     }
 
     /// The further writes of a create or an update that have the attribute at `address`, a part of it, or its object.

@@ -47,6 +47,8 @@ impl Role {
 pub struct Message<'a> {
     pub role: Role,
     pub call: &'a model::Operation,
+    /// The attributes that a further read returns.
+    supplied: &'a [String],
     /// The schemas of the object that has the attributes; none if a template names each of them.
     pub object: Body,
     /// For a template, the schemas of the whole body, and its placeholders with their JSON pointers.
@@ -64,10 +66,8 @@ impl<'a> Bodies<'a> {
         let operations = &managed.resource.operations;
         let mut calls = vec![(Role::Create, &operations.create)];
         calls.extend(operations.update.iter().map(|call| (Role::Update, call)));
-        let (writes, reads): (Vec<_>, Vec<_>) = operations
-            .then
-            .iter()
-            .partition(|then| then.supplied().is_empty());
+        let (writes, reads): (Vec<_>, Vec<_>) =
+            operations.then.iter().partition(|then| !then.is_read());
         calls.extend(writes.into_iter().map(|then| (Role::Then, &then.call)));
         calls.extend(operations.read.iter().map(|call| (Role::Read, call)));
         calls.extend(
@@ -168,14 +168,17 @@ pub fn may_be_state(name: &str) -> bool {
 impl<'a> Message<'a> {
     fn new(
         document: &Document<'_>,
-        managed: Managed<'_>,
+        managed: Managed<'a>,
         role: Role,
         call: &'a model::Operation,
     ) -> Self {
         let (api, operation) = (document.api, document.operation(call));
+        let mut further = managed.resource.operations.then.iter();
+        let own = further.find(|then| std::ptr::eq(&then.call, call));
         let mut message = Self {
             role,
             call,
+            supplied: own.map_or(&[], model::Then::supplied),
             object: Body::default(),
             template: None,
             element: None,
@@ -186,7 +189,10 @@ impl<'a> Message<'a> {
                 let mut edits = managed.resource.operations.then.iter();
                 edits.any(|then| then.edited_object().is_some_and(|(list, _)| list == *name))
             };
-            let list = call.always.first().filter(|_| call.wraps.ends_with("/*"));
+            let list = message
+                .supplied
+                .first()
+                .filter(|_| call.wraps.ends_with("/*"));
             message.element =
                 (list.filter(is_list)).map(|list| (list.as_str(), message.object.elements(api)));
             return message;
@@ -234,7 +240,7 @@ impl<'a> Message<'a> {
             (Role::Then, model::Body::Only(names)) => {
                 names.iter().any(|own| own.split('.').next() == Some(name))
             }
-            (Role::FurtherRead, _) => self.call.always.iter().any(|own| own == name),
+            (Role::FurtherRead, _) => self.supplied.iter().any(|own| own == name),
             _ => true,
         };
         let Some((first, members)) = chain.split_first().filter(|_| is_carried) else {

@@ -27,7 +27,7 @@ pub fn check(subject: &Subject<'_>, entry: &ResourceMapping) -> Vec<Finding> {
     let mut found = Vec::new();
     if let (Some(_), Some(read)) = (&entry.read, &resource.operations.read) {
         let further = resource.operations.then.iter();
-        let further = further.filter(|then| !then.supplied().is_empty());
+        let further = further.filter(|then| then.is_read());
         let mut reads = std::iter::once(read).chain(further.map(|then| &then.call));
         let unseen = reads.find_map(|read| anonymous(subject, "read", read));
         found.extend(unseen.or_else(|| unset_key(subject, "read", read, true)));
@@ -104,11 +104,10 @@ fn broad_absence(subject: &Subject<'_>, entry: &ResourceMapping) -> Option<Findi
 
 /// With one value to choose from, the request is more likely a required step, such as an approval, than a choice.
 fn optional_steps(subject: &Subject<'_>) -> Vec<Finding> {
-    let (resource, requests) = (subject.resource, &subject.resource.operations.then);
-    let mut switches = resource.switches();
-    switches.retain(|switch| !requests[switch.then].when.is_of_deletion());
-    let effects = switches.iter().flat_map(|switch| {
-        let call = &requests[switch.then].call;
+    let switches = subject.resource.switches();
+    let switches = switches.filter(|(then, _)| !then.when.is_of_deletion());
+    let effects = switches.flat_map(|(then, switch)| {
+        let call = &then.call;
         switch
             .sets
             .iter()

@@ -3,7 +3,7 @@
 use crate::declared;
 use crate::diagnostic::harmless;
 use crate::mock_steps::pointer;
-use crate::model::{self, Fact, Provider, Switch};
+use crate::model::{self, Fact, Provider};
 use crate::source::Pointer;
 use serde::Serialize;
 use std::fmt;
@@ -66,10 +66,8 @@ impl Walkthrough {
             .filter(|one| is("", one.type_name))
         {
             let lowered = model.resources.get(resource.type_name);
-            let switches = lowered
-                .map(|lowered| lowered.switches())
-                .unwrap_or_default();
-            all.add_resource(resource, &switches);
+            let further = lowered.map_or(&[][..], |lowered| &lowered.operations.then);
+            all.add_resource(resource, further);
             lowered
                 .into_iter()
                 .for_each(|lowered| all.excuse_sample(lowered));
@@ -129,7 +127,7 @@ impl Walkthrough {
         let mut all = Self::default();
         if let Some(resource) = model.resources.get(type_name) {
             let declaration = gen_declared::resource(type_name, resource);
-            all.add_resource(declaration, &resource.switches());
+            all.add_resource(declaration, &resource.operations.then);
             all.excuse_sample(resource);
         }
         all
@@ -174,7 +172,7 @@ impl Walkthrough {
             .push(Step::new(step.to_owned(), operation, request));
     }
 
-    fn add_resource(&mut self, resource: &'static Resource, switches: &[Switch]) {
+    fn add_resource(&mut self, resource: &'static Resource, further: &[model::Then]) {
         let samples = dry_run::of_resource(resource);
         for sample in &samples {
             let mut step = Step::new(
@@ -184,7 +182,7 @@ impl Walkthrough {
             );
             step.notes = notes(resource, sample.purpose, sample.operation);
             step.notes
-                .extend(switch_note(resource, switches, sample.operation));
+                .extend(switch_note(resource, further, sample.operation));
             if resource.binding.element.is_some() {
                 step.body = None;
             }
@@ -286,10 +284,14 @@ impl Step {
 }
 
 /// The condition of a request that switches a value, since the sample shows each of them.
-fn switch_note(resource: &Resource, switches: &[Switch], operation: &Operation) -> Option<String> {
+fn switch_note(
+    resource: &Resource,
+    further: &[model::Then],
+    operation: &Operation,
+) -> Option<String> {
     let mut requests = resource.binding.then.iter();
     let index = requests.position(|then| std::ptr::eq(then.operation(), operation))?;
-    let switch = switches.iter().find(|switch| switch.then == index)?;
+    let switch = further.get(index)?.switch()?;
     let effect = switch.to_string();
     Some(format!("sent only if needed: it {}", harmless(&effect)))
 }

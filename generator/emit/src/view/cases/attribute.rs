@@ -36,7 +36,7 @@ pub fn attribute_case(resource: &Resource, base: &Case, path: &str) -> Option<Ca
     let follow_up = resource.operations.then.iter().find(|then| {
         let mut inputs = then.call.inputs();
         let is_sent = inputs.any(|input| input.split('.').next() == Some(root));
-        then.when.is_after_update() && then.supplied().is_empty() && is_sent
+        then.when.is_after_update() && !then.is_read() && is_sent
     });
     let mut switches = resource.switches_at(path).into_iter().map(|(then, _)| then);
     let follow_up = follow_up.or_else(|| switches.find(|then| then.when.is_after_update()));

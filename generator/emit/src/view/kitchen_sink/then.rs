@@ -1,24 +1,27 @@
 //! The requests besides the main ones.
 
 use super::operation;
-use crate::model::{Method, Operation, Then, When};
+use crate::model::{Method, Operation, Switch, Switched, Then, ThenRole, When};
 
-/// `follow_up` at every step, a further read, and the addition of an element. The first request is the one that
-/// `waiting::switch` makes a switch of.
-pub fn requests(follow_up: &Operation) -> Vec<Then> {
+/// A switch, `follow_up` at every step, a further read, and the addition of an element.
+pub fn requests(follow_up: &Operation, text: &str) -> Vec<Then> {
     use When::{BeforeDelete, Create, Delete, Either, Update};
-    let read = Operation {
-        always: vec!["object".to_owned()],
-        ..operation(Method::Get, "/object")
+    let required = vec![Switched::Null, Switched::To(text.to_owned())];
+    let switch = Then {
+        when: Create,
+        role: ThenRole::Switch(Switch {
+            sets: [(text.to_owned(), Switched::Configured)].into(),
+            requires: [(text.to_owned(), required)].into(),
+        }),
+        call: follow_up.clone(),
     };
-    let add = Operation {
+    let follow_ups = [Create, Update, Either, BeforeDelete, Delete]
+        .map(|when| Then::follow_up(when, follow_up.clone()));
+    let read = Then::further_read(operation(Method::Get, "/object"), vec!["object".to_owned()]);
+    let add = Then::member(Operation {
         path_parameters: [("element".to_owned(), "set.added".to_owned())].into(),
         ..operation(Method::Put, "/set/{element}")
-    };
-    let follow_ups = [Create, Create, Update, Either, BeforeDelete, Delete]
-        .map(|when| (when, follow_up.clone()));
-    let all = follow_ups
-        .into_iter()
-        .chain([(Either, read), (Either, add)]);
-    all.map(|(when, call)| Then { when, call }).collect()
+    });
+    let all = [switch].into_iter().chain(follow_ups).chain([read, add]);
+    all.collect()
 }

@@ -46,11 +46,3 @@ pub fn poll(text: &str) -> Reason {
     }
     Reason::of(poll)
 }
-
-pub(super) fn switch(text: &str) -> Reason {
-    let mut switch = Switch::default();
-    switch.sets.insert(text.to_owned(), Switched::Configured);
-    let values = vec![Switched::Null, Switched::To(text.to_owned())];
-    switch.requires.insert(text.to_owned(), values);
-    Reason::of(switch)
-}

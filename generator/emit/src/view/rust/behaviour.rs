@@ -57,11 +57,11 @@ pub fn with_polls(chain: Expression, reasons: &[Reason]) -> Expression {
     )
 }
 
-pub fn further_request((then, role): (&Then, ThenRole<'_>)) -> Expression {
+pub fn further_request(then: &Then) -> Expression {
     let operation = super::operation::operation;
-    match role {
-        ThenRole::FollowUp(when) => {
-            let builder = match when {
+    match &then.role {
+        ThenRole::FollowUp => {
+            let builder = match then.when {
                 When::Create => "after_create",
                 When::Update => "after_update",
                 When::Either => "after_either",
@@ -70,15 +70,11 @@ pub fn further_request((then, role): (&Then, ThenRole<'_>)) -> Expression {
             };
             call(builder, [operation(&then.call)])
         }
-        ThenRole::Switch(when, effect) => switch(when, operation(&then.call), &effect),
-        ThenRole::Read(supplied) => {
-            let mut read = then.call.clone();
-            read.always.clear();
-            call(
-                "further_read",
-                [operation(&read), super::attribute::texts(supplied)],
-            )
-        }
+        ThenRole::Switch(effect) => switch(then.when, operation(&then.call), effect),
+        ThenRole::Read(supplied) => call(
+            "further_read",
+            [operation(&then.call), super::attribute::texts(supplied)],
+        ),
         ThenRole::Member => call("member_edit", [operation(&then.call)]),
     }
 }

@@ -103,7 +103,11 @@ fn binding(resource: &model::Resource) -> Expression {
             .attributes
             .declared_defaults(&resource.from_provider),
     );
-    let further = resource.roles().map(behaviour::further_request);
+    let further = resource
+        .operations
+        .then
+        .iter()
+        .map(behaviour::further_request);
     chain = with_list(chain, "then", further.collect());
     if let Some(key) = resource.key() {
         chain = chain.method("key", [string(key)]);

@@ -79,7 +79,7 @@ impl fmt::Display for Digests {
 fn requests(model: &Provider, type_name: &str, resource: &Resource) -> Json {
     let mut all = json!({
         "attributes": Objects::default().digest(&resource.attributes),
-        "operations": resource.operations,
+        "operations": resource.operations.without_roles(),
         "import": [resource.import, resource.state.import_formats],
         "destroy": [resource.on_destroy, resource.protected_by, resource.soft_delete],
         "versions": resource.versions,
@@ -93,7 +93,7 @@ fn requests(model: &Provider, type_name: &str, resource: &Resource) -> Json {
         "keeps_omitted": Fact::KeepsOmitted.is_among(&resource.reasons),
         "max_properties": resource.max_properties(),
     });
-    let switches = resource.switches();
+    let switches = digest::switches(&resource.operations);
     if !switches.is_empty() {
         all["switches"] = json!(switches);
     }

@@ -76,12 +76,15 @@ fn name_schemes(old: &Provider, new: &Provider, found: &mut Vec<Difference>) {
 
 /// Records changes in a resource's requests. `is_relocated` means that its move to other paths is already reported.
 pub(super) fn resource(old: &Resource, new: &Resource, is_relocated: bool, log: &mut ChangeLog) {
-    let found = differences!(old, new, log, Resource {
-        operations find from_provider versions owns_listed soft_delete waiting on_conflict element hooks
+    // `switches` compares the declared effects.
+    let requests = [old, new].map(|one| one.operations.without_roles());
+    let mut found = structure::compare("operations", requests.each_ref(), &log.renames);
+    found.extend(differences!(old, new, log, Resource {
+        find from_provider versions owns_listed soft_delete waiting on_conflict element hooks
     } except {
         at description deprecated attributes import on_destroy protected_by schema_version state doubts reasons
-        twins constraints
-    });
+        operations twins constraints
+    }));
     expressions([old, new].map(Resource::expressions), log);
     switches(old, new, log);
     report("", found, log, |path, one| match path {
@@ -121,11 +124,8 @@ fn switches(old: &Resource, new: &Resource, log: &mut ChangeLog) {
         let Some(index) = others.iter().position(is_same) else {
             continue;
         };
-        let before = old.switch_of(then).map(|switch| switch.renamed(&renamed));
-        let after = new.switch_of(others.remove(index));
-        let [before, after] =
-            [before, after].map(|switch| switch.map(|switch| (switch.sets, switch.requires)));
-        if before != after {
+        let before = then.switch().map(|switch| switch.renamed(&renamed));
+        if before.as_ref() != others.remove(index).switch() {
             let what = format!(
                 "changed `sets` or `requires` of {}",
                 code(&then.call.call())
@@ -152,11 +152,13 @@ fn has_same_effects(old: &Resource, new: &Resource) -> bool {
         );
         !names.is_empty() && names.iter().all(|name| old.attributes.find(name).is_none())
     };
-    let is_on_demand = |then: &Then| !then.when.is_of_deletion() && new.switch_of(then).is_some();
+    let is_on_demand = |then: &Then| !then.when.is_of_deletion() && then.switch().is_some();
     let kept = before.iter().filter(|one| !is_other(one, after));
+    let still_kept = after.iter().filter(|one| !is_other(one, before));
     let mut gone = before.iter().filter(|one| is_other(one, after));
     let mut added = after.iter().filter(|one| is_other(one, before));
-    kept.eq(after.iter().filter(|one| !is_other(one, before)))
+    kept.map(Then::without_role)
+        .eq(still_kept.map(Then::without_role))
         && gone.all(|one| one.when == When::Update)
         && added.all(|one| one.when == When::Update || is_for_new(one) || is_on_demand(one))
 }

@@ -65,11 +65,7 @@ impl<'a> Names<'a> {
         let operations = &resource.operations;
         let mut create = BTreeSet::from_iter(operations.create.inputs());
         let mut update = BTreeSet::from_iter(operations.update.iter().flat_map(Operation::inputs));
-        for then in operations
-            .then
-            .iter()
-            .filter(|then| then.supplied().is_empty())
-        {
+        for then in operations.then.iter().filter(|then| !then.is_read()) {
             let named = || then.call.inputs().chain(then.edited());
             if matches!(then.when, When::Create | When::Either) {
                 create.extend(named());

@@ -9,7 +9,7 @@ use crate::mapping::{OperationMapping, Placed, ResourceMapping};
 use crate::model::data::{Converts, Direction, Expression, ExpressionKey};
 use crate::model::{
     Attribute, AttributeMap, Body, DataSource, Fact, Lookup, Method, Operation, Presence, Provider,
-    Reason, Resource, Sent, Then,
+    Reason, Resource, Sent, Then, ThenRole,
 };
 use crate::source::Position;
 use std::collections::BTreeSet;
@@ -317,7 +317,7 @@ fn follow_up(
     let is_alike = |then: &Then| {
         let found = context.calls.of(api, &then.call);
         found.is_some_and(|found| found.call() == documented.call())
-            && (then.supplied().is_empty() && then.edited().is_none()) == is_plain(own)
+            && matches!(then.role, ThenRole::FollowUp | ThenRole::Switch(_)) == is_plain(own)
     };
     let all = resource.operations.then.iter().enumerate();
     let (found, _) = all.filter(|(_, then)| is_alike(then)).nth(rank)?;

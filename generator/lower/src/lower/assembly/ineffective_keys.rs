@@ -345,10 +345,7 @@ fn normalize(provider: &mut Provider) {
         keep_facts(&mut resource.reasons);
         normalize_attributes(&mut resource.attributes);
         let operations = &mut resource.operations;
-        let unread = operations
-            .then
-            .iter_mut()
-            .filter(|then| then.supplied().is_empty());
+        let unread = operations.then.iter_mut().filter(|then| !then.is_read());
         for call in unread
             .map(|then| &mut then.call)
             .chain(&mut operations.delete)
@@ -422,9 +419,8 @@ fn normalize_attributes(attributes: &mut AttributeMap) {
 
 /// Keeps the reasons that the generated code depends on.
 fn keep_facts(reasons: &mut Vec<Reason>) {
-    const FACTS: [Fact; 17] = [
+    const FACTS: [Fact; 16] = [
         Fact::ExactWrites,
-        Fact::Switch,
         Fact::Expression,
         Fact::SentBack,
         Fact::ResetByFollowUp,

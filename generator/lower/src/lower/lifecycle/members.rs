@@ -22,8 +22,7 @@ use crate::lower::operation::request;
 use crate::lower::reference::lookup::{self, unmatched};
 use crate::mapping::{MembersMapping, OperationMapping};
 use crate::model::{
-    Argument, Attribute, AttributeMap, Body, Kind, PlanRule, Presence, Reason, Returned, Sent,
-    Then, When,
+    Argument, Attribute, AttributeMap, Body, Kind, PlanRule, Presence, Reason, Returned, Sent, Then,
 };
 use crate::naming;
 use crate::openapi::{Api, Location, Method, Operation, Property, Shape};
@@ -291,10 +290,7 @@ impl<'a> FollowUps<'a> {
         }
         self.parameters
             .bind(operation, &mut call, attributes, self.names);
-        Some(Then {
-            when: When::Either,
-            call,
-        })
+        Some(Then::member(call))
     }
 }
 

@@ -99,7 +99,8 @@ pub fn add_waits(
     sink: &mut Sink,
 ) {
     let Context { mapping, .. } = subject.context;
-    let attributes = switches::before_switches(&resource.attributes, &resource.switches());
+    let attributes =
+        switches::before_switches(&resource.attributes, &resource.switched_addresses());
     let follow_ups = switches::operations(subject);
     let facts = wait::Facts {
         context: subject.context,

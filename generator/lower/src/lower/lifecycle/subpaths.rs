@@ -201,10 +201,7 @@ impl<'a> FollowUps<'a> {
         }
         call.body = Body::None;
         (call.query).insert(parameter.name.clone(), Argument::Attribute(name.to_owned()));
-        Some(Then {
-            when: When::Update,
-            call,
-        })
+        Some(Then::follow_up(When::Update, call))
     }
 
     /// The body that has the attribute and needs nothing else: a property for it, or the value itself.
@@ -261,10 +258,7 @@ impl<'a> FollowUps<'a> {
         call.body = Body::Fixed(body.to_string());
         self.parameters
             .bind(operation, &mut call, attributes, self.names);
-        Some(Then {
-            when: When::Update,
-            call,
-        })
+        Some(Then::follow_up(When::Update, call))
     }
 }
 

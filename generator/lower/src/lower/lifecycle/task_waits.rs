@@ -37,7 +37,7 @@ pub fn may_start_task(facts: Facts<'_>) -> bool {
 /// also gets the steps in which follow-up requests need it.
 pub fn extend_to_follow_ups(facts: Facts<'_>, waits: &mut [Wait]) {
     let (mapping, operations) = (facts.context.mapping, facts.operations);
-    let is_write = |then: &Then| then.supplied().is_empty() && !then.when.is_of_deletion();
+    let is_write = |then: &Then| !then.is_read() && !then.when.is_of_deletion();
     if !operations.then.iter().any(is_write) {
         return;
     }

@@ -316,10 +316,7 @@ impl<'a> FollowUps<'a> {
         lowered.body = body;
         self.parameters
             .bind(call, &mut lowered, attributes, self.names);
-        let then = Then {
-            when: entry.when,
-            call: lowered,
-        };
+        let then = Then::follow_up(entry.when, lowered);
         keys.retain(|name| !self.keys.only_addresses(name, &then, attributes));
         for name in keys {
             attributes.get_mut(name).into_iter().for_each(set);

@@ -21,6 +21,14 @@ pub fn record(
     if resource.element.is_none() {
         operations(api, proposal, entry, &mut reasons);
     }
+    for (then, switch) in resource.switches() {
+        let occasion = match then.when.is_of_deletion() {
+            true => "before the delete, ",
+            false => "",
+        };
+        let because = format!("{occasion}`{}` {switch}", then.call.call());
+        reasons.push(reason("mapping.sets", because));
+    }
     envelopes(resource, &mut reasons);
     let bindings = bindings(api, proposal, resource);
     for (position, (parameter, name)) in bindings.iter().enumerate() {

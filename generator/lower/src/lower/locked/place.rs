@@ -81,7 +81,7 @@ impl<'a> Place<'a> {
         let supplying_follow_ups = operations
             .then
             .iter()
-            .filter(|follow_up| !follow_up.supplied().is_empty());
+            .filter(|follow_up| follow_up.is_read());
         let reads = operations
             .read
             .iter()

@@ -15,8 +15,8 @@ use crate::lower::field::per_body::Shapes;
 use crate::lower::field::secrets;
 use crate::lower::reference::lookup;
 use crate::mapping::{FurtherRead, OperationMapping, ThenMapping};
-use crate::model::{self, Body};
-use crate::model::{Attribute, AttributeMap, Resource, Returned, Then, When};
+use crate::model::{self, Body, ThenRole};
+use crate::model::{Attribute, AttributeMap, Resource, Returned, Then};
 use crate::naming;
 use crate::openapi::Schema;
 use crate::openapi::{Method, Operation, Property, Shape};
@@ -76,7 +76,6 @@ impl Part<'_> {
         let (api, entry) = (context.api, Some(self.entry));
         let mut call = request::lower(api, context.servers, self.call, bound, entry);
         call.unwraps.clone_from(&self.unwraps);
-        call.always = attributes;
         // For a further read, `wraps` is the response's location in the object.
         if let Some((wrap, body)) = self.entry.wrap.as_ref().zip(template::parse(self.entry)) {
             call.body = Body::Fixed(template::wrapped(wrap, body).to_string());
@@ -94,10 +93,7 @@ impl Part<'_> {
                 json_pointer::of(&[name]) + "/*"
             }
         };
-        Then {
-            when: When::Either,
-            call,
-        }
+        Then::further_read(call, attributes)
     }
 }
 
@@ -399,9 +395,10 @@ pub fn drop_unused(resource: &mut Resource) {
         attribute.is_some_and(|one| one.returned == Returned::Always)
     };
     resource.operations.then.retain_mut(|then| {
-        let call = &mut then.call;
-        let was_used = !call.always.is_empty();
-        call.always.retain(is_read);
-        !was_used || !call.always.is_empty()
+        let ThenRole::Read(supplied) = &mut then.role else {
+            return true;
+        };
+        supplied.retain(is_read);
+        !supplied.is_empty()
     });
 }

@@ -72,7 +72,9 @@ pub fn follow(resource: &mut Resource, resource_entry: &ResourceMapping) {
         follow_call(operation, resource_entry);
     }
     let renamed = |name: &str| followed(name, resource_entry);
-    resource.rename_switched(&renamed);
+    for then in &mut resource.operations.then {
+        then.rename_in_role(&renamed);
+    }
     let has_step = |one: &Attribute| {
         placeholder::in_pointer(&one.wire)
             .chain(placeholder::in_pointer(&one.sent_at))

@@ -3,7 +3,7 @@
 
 use super::{Decision, Explanation, Location, key_at};
 use crate::mapping::AttributeMapping;
-use crate::model::{Fact, Operation, Reason, Resource, Switch};
+use crate::model::{Fact, Operation, Reason, Resource};
 use crate::report::Analysis;
 use crate::report::entity::{Entity, Mode};
 use crate::report::summary::Summary;
@@ -40,6 +40,7 @@ const TOPICS: &[Topic] = &[
     Topic { rules: &["update"], role: "update", keys: &["update"], change: &["update: OPERATION", "skip: [update]"] },
     Topic { rules: &["delete"], role: "delete", keys: &["delete"], change: &["delete: OPERATION", "on_destroy: forget"] },
     Topic { rules: &["list"], role: "list", keys: &["list"], change: &["list: OPERATION"] },
+    Topic { rules: &["sets"], role: "then", keys: &["then"], change: &[] },
     Topic { rules: &["expires"], role: "open", keys: &["expires"], change: &["expires: ATTRIBUTE"] },
     Topic { rules: &["name", "group"], role: "create", keys: &["at"], change: &["at: PATH  # the entry's key is the name"] },
 ];
@@ -135,16 +136,6 @@ pub fn entry<'a>(analysis: &'a Analysis, entity: &Entity<'_>) -> Entry<'a> {
     }
 }
 
-fn describe_switch(resource: &Resource, switch: &Switch) -> String {
-    let then = &resource.operations.then[switch.then];
-    let occasion = if then.when.is_of_deletion() {
-        "before the delete, "
-    } else {
-        ""
-    };
-    format!("{occasion}`{}` {switch}", then.call.call())
-}
-
 pub fn explain(analysis: &Analysis, entity: &Entity<'_>) -> Explanation {
     let entry = entry(analysis, entity);
     let located = |role: &str, call: &Operation| {
@@ -155,14 +146,6 @@ pub fn explain(analysis: &Analysis, entity: &Entity<'_>) -> Explanation {
         ))
     };
     let decide = |reason: &Reason| {
-        if let Some((switch, resource)) = reason.get::<Switch>().zip(entry.resource) {
-            return Decision {
-                mapping: entry
-                    .position
-                    .and_then(|position| key_at(analysis, position, &["then"])),
-                ..Decision::new(&reason.rule, &describe_switch(resource, &switch))
-            };
-        }
         let words: Vec<_> = reason.rule.split('.').collect();
         let topic = TOPICS
             .iter()

@@ -72,7 +72,6 @@ impl Sources {
         let stored = match fact {
             Fact::Expression => ".replace_in(",
             Fact::ReadAs | Fact::SentAs => ".set_encodings(",
-            Fact::Switch => ".set_switches(",
             _ => &format!("Fact::{name}"),
         };
         self.containing(&[stored.to_owned()])

@@ -6,7 +6,7 @@
 //! For example, `Reason::of(MaxProperties(3))` is stored as `update.max_properties: 3`, and
 //! `Reason::find::<MaxProperties>(&resource.reasons)` reads it back.
 //!
-//! [`Poll`](crate::model::Poll) and [`Switch`](crate::model::Switch) are stored in the same way.
+//! [`Poll`](crate::model::Poll) is stored in the same way.
 
 #[cfg(doc)]
 use crate::model::Reason;

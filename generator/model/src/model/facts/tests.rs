@@ -5,7 +5,7 @@ use super::data::{
     MappedByRule, MappedEntry, MappedReference, MaxProperties, Noun, PageText, Paired, PathPattern,
     ReadAs, ReadOnlyProperties, RefersTo, RequestExample, SentAs, SplitVariant, VendorExtension,
 };
-use crate::model::{Argument, Attribute, Page, Poll, Reason, Resource, Switch, Switched, WireForm};
+use crate::model::{Argument, Attribute, Page, Poll, Reason, Resource, WireForm};
 use serde_json::json;
 use std::collections::BTreeMap;
 
@@ -66,7 +66,7 @@ fn mapped_keys_and_references() {
 }
 
 #[test]
-fn polls_switches_and_read_only_properties() {
+fn polls_and_read_only_properties() {
     let poll = Poll {
         path: "/tasks/{id}".to_owned(),
         query: BTreeMap::from([("teamId".into(), Argument::Attribute("team_id".into()))]),
@@ -75,17 +75,6 @@ fn polls_switches_and_read_only_properties() {
     pin!(
         poll.clone(),
         r#"wait.poll: {"path":"/tasks/{id}","query":{"teamId":{"attribute":"team_id"}}}"#
-    );
-    let mut switch = Switch::default();
-    switch
-        .sets
-        .insert("state".to_owned(), Switched::To("up".to_owned()));
-    switch
-        .requires
-        .insert("host".to_owned(), vec![Switched::Null]);
-    pin!(
-        switch.clone(),
-        r#"mapping.sets: {"then":0,"sets":{"state":{"to":"up"}},"requires":{"host":["null"]}}"#
     );
     pin!(
         ReadOnlyProperties(vec!["/_links", "/rules/*/href"]),

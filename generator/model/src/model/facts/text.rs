@@ -8,7 +8,7 @@ use super::data::{
     ReadAs, ReadOnlyProperties, RefersTo, RequestExample, SentAs, SplitVariant, VendorExtension,
 };
 use super::{Fact, Topic};
-use crate::model::{Attribute, Poll, Reason, Switch, WireForm};
+use crate::model::{Attribute, Poll, Reason, WireForm};
 use serde_json::Value as Json;
 use std::fmt;
 
@@ -212,16 +212,6 @@ impl Stored<'_> for EntryDigests {
         let mut names = reason.names_of(Fact::EntryDigests)?.map(str::to_owned);
         let pairs = std::iter::from_fn(|| names.next().zip(names.next()));
         Some(Self(pairs.collect()))
-    }
-}
-
-impl Stored<'_> for Switch {
-    fn write(self) -> Reason {
-        Fact::Switch.because(serde_json::to_string(&self).unwrap_or_default())
-    }
-
-    fn read(reason: &Reason) -> Option<Self> {
-        serde_json::from_str(reason.text_of(Fact::Switch)?).ok()
     }
 }
 

@@ -49,8 +49,7 @@ pub fn check(subject: &Subject<'_>) -> Vec<Finding> {
 fn updates<'a>(subject: &Subject<'a>) -> impl Iterator<Item = &'a Operation> {
     let operations = &subject.resource.operations;
     let follow_ups = operations.then.iter();
-    let follow_ups =
-        follow_ups.filter(|then| then.when.is_after_update() && then.supplied().is_empty());
+    let follow_ups = follow_ups.filter(|then| then.when.is_after_update() && !then.is_read());
     operations
         .update
         .iter()

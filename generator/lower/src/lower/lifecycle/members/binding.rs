@@ -12,7 +12,6 @@ use crate::lower::operation::further_reads::refuse;
 use crate::lower::reference::lookup::unmatched;
 use crate::model::{
     Argument, AttributeMap, Body, Mask, Operation, PlanRule, Presence, Sent, Slot, Then, Topic,
-    When,
 };
 use crate::openapi::{Api, Location, Property, Shape};
 use serde_json::{Map, Value as Json, json};
@@ -91,10 +90,7 @@ impl<'a> FollowUps<'a> {
             call.unwraps += &object_in(self.subject.context.api, response, names.read).0;
         }
         self.bind_others(request, &mut call, attributes);
-        Some(Then {
-            when: When::Either,
-            call,
-        })
+        Some(Then::member(call))
     }
 
     /// Gives the remaining parameters attributes of the parent. An update mask needs none.

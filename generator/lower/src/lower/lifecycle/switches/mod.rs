@@ -19,7 +19,9 @@ use crate::lower::field::per_body::Shapes;
 use crate::lower::overrides::renaming;
 use crate::lower::reference::lookup::{self, unmatched};
 use crate::mapping::{Placed, ResourceMapping, ThenMapping};
-use crate::model::{AttributeMap, Presence, Resource, Sent, Sign, Switch, Switched, Then};
+use crate::model::{
+    AttributeMap, Presence, Resource, Sent, Sign, Switch, Switched, Then, ThenRole,
+};
 use crate::openapi::Operation;
 use std::borrow::Cow;
 use std::collections::BTreeSet;
@@ -49,32 +51,36 @@ pub fn lower(subject: Subject<'_>, shapes: &Shapes, resource: &mut Resource, sin
         return;
     };
     let switched = addresses(entry, &resource.attributes);
-    let mut switches = Vec::new();
     // The mapping's requests come first, in its order.
-    for (index, (stated, then)) in entry.then.iter().zip(&resource.operations.then).enumerate() {
+    let stated = Vec::from_iter(
+        entry
+            .then
+            .iter()
+            .take(resource.operations.then.len())
+            .enumerate(),
+    );
+    for &(index, stated) in &stated {
+        let then = &resource.operations.then[index];
         let mut switch = as_stated(entry, stated, &resource.attributes, sink);
-        switch.then = index;
         if !then.when.is_of_deletion() {
             add_sent_values(then, resource, &switched, &mut switch);
         }
         if !switch.sets.is_empty() {
-            switches.push(switch);
+            resource.operations.then[index].role = ThenRole::Switch(switch);
         }
     }
-    resource.set_switches(switches.clone());
-    for switch in &mut switches {
-        let stated = entry.switch_of(&entry.then[switch.then]);
-        if stated.is_none_or(|stated| stated.requires.is_none()) {
-            require_removal(resource, switch);
+    for &(index, stated) in &stated {
+        let states_requirements = entry
+            .switch_of(stated)
+            .is_some_and(|one| one.requires.is_some());
+        if !states_requirements
+            && let Some(mut switch) = resource.operations.then[index].switch().cloned()
+        {
+            require_removal(resource, &mut switch);
+            resource.operations.then[index].role = ThenRole::Switch(switch);
         }
     }
-    let set = BTreeSet::from_iter(
-        switches
-            .iter()
-            .flat_map(|switch| switch.sets.keys().cloned()),
-    );
-    resource.set_switches(switches);
-    for address in set {
+    for address in BTreeSet::from_iter(resource.switched_addresses()) {
         if resource.is_switched(&address) {
             argument::make(subject.context.api, shapes, &address, resource);
         }
@@ -166,8 +172,7 @@ fn require_removal(resource: &Resource, switch: &mut Switch) {
 
 /// Keeps a switched attribute out of the create if neither the document nor a read has it: it only names the switches' effect.
 pub(super) fn withhold_invented(resource: &mut Resource) {
-    let switches = resource.switches();
-    for address in switches.iter().flat_map(|switch| switch.sets.keys()) {
+    for address in &resource.switched_addresses() {
         if resource.is_switched(address)
             && let Some(attribute) = resource.attributes.find_mut(address)
             && decided::on_attribute(attribute, Aspect::Existence)
@@ -192,10 +197,10 @@ pub(super) fn operations(subject: Subject<'_>) -> Vec<&Operation> {
 /// The attributes for the inference of waits, in which a status that only switches set is still the server's.
 pub(super) fn before_switches<'a>(
     attributes: &'a AttributeMap,
-    switches: &[Switch],
+    switched: &[String],
 ) -> Cow<'a, AttributeMap> {
     let mut attributes = Cow::Borrowed(attributes);
-    for address in switches.iter().flat_map(|switch| switch.sets.keys()) {
+    for address in switched {
         for address in with_outer(address) {
             if let Some(attribute) = attributes.to_mut().find_mut(address)
                 && attribute.sent == Sent::Never
@@ -209,7 +214,8 @@ pub(super) fn before_switches<'a>(
 
 /// Lets a wait for a switched attribute end at each value that a switch sets, since the object stays there.
 pub(super) fn complete_waits(resource: &mut Resource) {
-    let switches = resource.switches();
+    let requests = resource.operations.then.iter();
+    let switches = Vec::from_iter(requests.filter_map(Then::switch));
     for wait in &mut resource.waiting.waits {
         let Sign::Attribute(address) = &wait.sign else {
             continue;

@@ -31,19 +31,13 @@ pub fn choose(
     needs: &mut RequestNeeds,
 ) -> Choice {
     let locked = attempt.locked;
-    // A switch refers to its request by index, so no request before the last switch may be dropped. All of those are
-    // the mapping's.
-    let mapped_count = inferred
-        .switches()
-        .last()
-        .map_or(0, |switch| switch.then + 1);
     let mut adopted = Vec::new();
-    for (index, request) in inferred.operations.then.iter().enumerate() {
+    for request in &inferred.operations.then {
         let (existing, new): (Vec<_>, Vec<_>) =
             attributes(request).partition(|address| locked.attributes.find(address).is_some());
         let has_only_new_attributes = existing.is_empty() && !new.is_empty();
         let is_adopted = has_request(locked, request)
-            || index < mapped_count
+            || request.switch().is_some()
             || request.when == When::Update
             || has_only_new_attributes;
         // Without the request, its locked attributes must be sent as before, and its new ones have no use.
@@ -82,7 +76,7 @@ fn is_retained(
 ) -> bool {
     let is_removed_by_api = attempt.lock.index.all(&request.call).is_empty();
     // Only the mapping defines switches, so a locked one that inference lacks has lost its line.
-    let is_removed_by_mapping = attempt.locked.switch_of(request).is_some()
+    let is_removed_by_mapping = request.switch().is_some()
         || attributes(request).any(|address| mapping.hidden(address) == Hidden::Attribute);
     let is_updatable = |address| {
         inferred
@@ -149,8 +143,7 @@ fn set_by_query<'a>(resource: &'a Resource, request: &'a Then) -> impl Iterator<
 
 /// The attributes that the resource's switches set, and the objects around them.
 pub fn switched(resource: &Resource) -> BTreeSet<String> {
-    let switches = resource.switches();
-    let addresses = switches.iter().flat_map(|switch| switch.sets.keys());
-    let all = addresses.flat_map(|address| with_outer(address));
+    let addresses = resource.switched_addresses();
+    let all = addresses.iter().flat_map(|address| with_outer(address));
     all.map(str::to_owned).collect()
 }

@@ -14,8 +14,9 @@ pub fn rename(resource: &mut Resource, renames: &Renames) {
     if renames.is_empty() {
         return;
     }
-    // These are the attributes that follow-up requests set, as the mapping states with `sets`.
-    resource.rename_switched(&|address| renames.apply(address));
+    for request in &mut resource.operations.then {
+        request.rename_in_role(&|address| renames.apply(address));
+    }
     let follow_ups = resource
         .operations
         .then

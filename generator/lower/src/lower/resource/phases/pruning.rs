@@ -66,10 +66,13 @@ fn needed(settings: &Settings<'_>, resource: &Resource) -> BTreeSet<String> {
     let mut needed = settings.named(&resource.attributes);
     needed.extend(settings.placeholders());
     needed.extend(resource.import.iter().cloned());
-    for switch in resource.switches() {
+    let operations = &resource.operations;
+    for then in &operations.then {
+        needed.extend(then.supplied().iter().cloned());
+    }
+    for (_, switch) in resource.switches() {
         needed.extend(switch.addresses().cloned());
     }
-    let operations = &resource.operations;
     let further = operations.then.iter().map(|then| &then.call);
     for call in operations
         .steps()

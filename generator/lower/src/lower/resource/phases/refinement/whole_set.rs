@@ -7,9 +7,7 @@ use crate::lower::context::Subject;
 use crate::lower::decided::{self, EntryKey};
 use crate::lower::operation::crud::Crud;
 use crate::lower::operation::pagination;
-use crate::model::{
-    Fact, Kind, Literal, OnDestroy, PlanRule, Presence, Resource, Then, Topic, When,
-};
+use crate::model::{Fact, Kind, Literal, OnDestroy, PlanRule, Presence, Resource, Then, Topic};
 
 /// Makes the ids a required set. The main read only shows that the set exists; a further read returns all pages.
 pub fn settle(
@@ -39,11 +37,10 @@ pub fn settle(
     let mut call = read.clone();
     call.unwraps.clone_from(&ids.list);
     call.wraps = format!("{}/*", ids.list);
-    call.always = vec![name.clone()];
     let (api, entry) = (subject.context.api, subject.step(|entry| &entry.list));
     pagination::decide(api, crud.reading.call, entry, &mut call, sink);
-    let when = When::Either;
-    resource.operations.then.push(Then { when, call });
+    let listing = Then::further_read(call, vec![name.clone()]);
+    resource.operations.then.push(listing);
 
     if !decided::in_entry(subject.entry, &[EntryKey::OnDestroy]) && crud.delete.is_none() {
         let name = crate::lower::overrides::renaming::renamed(subject.entry, name);

@@ -1,0 +1,81 @@
+//! Fills the fields that formats 1 to 4 lack. Those stored what a provider does in reasons and in the fields of other
+//! things. The reasons stay, as explanations.
+//!
+//! | Up to format 4 | Field |
+//! | --- | --- |
+//! | `always` of a `GET` under `then` | `role: {read: […]}` |
+//! | `mapping.sets: {"then":0,"sets":…}` | `role: {switch: {sets: …}}` of that request |
+
+use super::{
+    AttributeMap, Body, Kind, Method, Provider, Reason, Resource, Switch, Switched, Then, ThenRole,
+    set_of_element,
+};
+use serde::Deserialize;
+use std::collections::BTreeMap;
+
+/// The last format that needs this.
+pub const VERSION: u64 = 4;
+
+/// Shared objects are not linked yet.
+pub fn migrate(model: &mut Provider) -> Result<(), String> {
+    for (name, resource) in &mut model.resources {
+        for then in &mut resource.operations.then {
+            assign_role(then, &resource.attributes);
+        }
+        assign_switches(name, resource)?;
+    }
+    Ok(())
+}
+
+/// The explanations of the reasons with this rule.
+fn texts<'a>(reasons: &'a [Reason], rule: &'a str) -> impl Iterator<Item = &'a str> {
+    let own = reasons.iter().filter(move |one| one.rule == rule);
+    own.map(|one| one.because.as_str())
+}
+
+fn assign_role(then: &mut Then, attributes: &AttributeMap) {
+    let call = &then.call;
+    let may_read = match call.method {
+        Method::Get => true,
+        Method::Post => !call.sends_object() && !matches!(call.body, Body::Only(_)),
+        _ => false,
+    };
+    // `{audit.added}` may also be the member of an object.
+    let is_collection = |name: &str| {
+        let attribute = attributes.get(name);
+        attribute.is_some_and(|one| matches!(one.kind, Kind::List(_) | Kind::Set(_)))
+    };
+    let edits_set = call.inputs().filter_map(set_of_element).any(is_collection);
+    if may_read && !call.always.is_empty() {
+        then.role = ThenRole::Read(std::mem::take(&mut then.call.always));
+    } else if edits_set || then.edited_object().is_some() {
+        then.role = ThenRole::Member;
+    }
+}
+
+fn assign_switches(name: &str, resource: &mut Resource) -> Result<(), String> {
+    #[derive(Deserialize)]
+    struct Indexed {
+        then: usize,
+        sets: BTreeMap<String, Switched>,
+        #[serde(default)]
+        requires: BTreeMap<String, Vec<Switched>>,
+    }
+    for text in texts(&resource.reasons, "mapping.sets") {
+        let Ok(Indexed {
+            then,
+            sets,
+            requires,
+        }) = serde_json::from_str(text)
+        else {
+            continue;
+        };
+        let Some(request) = resource.operations.then.get_mut(then) else {
+            return Err(format!(
+                "a `sets` of `{name}` belongs to a request that does not exist"
+            ));
+        };
+        request.role = ThenRole::Switch(Switch { sets, requires });
+    }
+    Ok(())
+}
