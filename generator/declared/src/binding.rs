@@ -3,7 +3,7 @@
 use super::attribute::literal;
 use super::operation::{operation, path_parameters, polls};
 use super::{leak, pairs, slice, text, texts, waiting};
-use gen_model::model::{self, Fact, ThenRole};
+use gen_model::model::{self, ThenRole};
 use tfsdk_rest::declaration as declared;
 
 pub(crate) fn binding(resource: &model::Resource) -> declared::Binding {
@@ -76,12 +76,12 @@ pub(crate) fn binding(resource: &model::Resource) -> declared::Binding {
         },
         key: resource.key().map_or("", |key| text(key)),
         expressions: pairs(&resource.expressions()),
-        polls: polls(&resource.reasons),
-        refreshes_from_list: Fact::RefreshesFromList.is_among(&resource.reasons),
-        keeps_omitted: Fact::KeepsOmitted.is_among(&resource.reasons),
-        has_exact_writes: Fact::ExactWrites.is_among(&resource.reasons),
-        max_properties: resource.max_properties(),
-        read_only: slice(resource.read_only_properties().into_iter().map(text)),
+        polls: polls(&resource.polls),
+        refreshes_from_list: resource.refreshes_from_list,
+        keeps_omitted: resource.writes.keeps_omitted,
+        has_exact_writes: resource.writes.exact,
+        max_properties: resource.writes.max_properties,
+        read_only: texts(&resource.writes.read_only),
         ..declared::Binding::new()
     };
     waiting::waiting(built, &resource.waiting)

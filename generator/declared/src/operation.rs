@@ -74,9 +74,8 @@ pub(crate) fn gone(all: &[model::Gone]) -> &'static [declared::Gone] {
     slice(all)
 }
 
-/// The reads of the tasks of a type with these `reasons`.
-pub(crate) fn polls(reasons: &[model::Reason]) -> &'static [declared::Operation] {
-    super::slice(model::Poll::all(reasons).iter().map(poll))
+pub(crate) fn polls(polls: &[model::Poll]) -> &'static [declared::Operation] {
+    super::slice(polls.iter().map(poll))
 }
 
 fn poll(poll: &model::Poll) -> declared::Operation {

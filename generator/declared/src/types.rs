@@ -62,7 +62,7 @@ pub(crate) fn action(
         waits: slice(action.waits.iter().map(waiting::wait)),
         limit: action.limit.map(Duration::from_secs),
         expressions: pairs(&action.expressions()),
-        polls: polls(&action.reasons),
+        polls: polls(&action.polls),
         tells: texts(&action.tells),
         doc: text(&action.description),
         deprecated: text(&action.deprecated),

@@ -15,7 +15,7 @@
 //! | Where and how do bodies have it? | `wire`, `wire_form`, `expressions` |
 //! | What does a request consist of? | `operation`, `method`, `parameter`, `placeholders`, `paging` |
 //! | What is the key, and where does each placeholder get its value? | `origin`, `slot`, `distinct_parameters` |
-//! | How is an object created, updated and destroyed? | `identity`, `update`, `role`, `switch`, `precondition`, `exact_writes`, `safeguards`, `destroy` |
+//! | How is an object created, updated and destroyed? | `identity`, `update`, `role`, `switch`, `precondition`, `writes`, `exact_writes`, `safeguards`, `destroy` |
 //! | How is it waited for and refreshed? | `waiting`, `refresh` |
 //! | How do Terraform and its registry see a type? | `layout`, `twins`, `state`, `page` |
 //! | Why was something decided, and how surely? | `reasons`, `facts`, `confidence` |
@@ -80,6 +80,7 @@ mod validator;
 mod waiting;
 mod wire;
 mod wire_form;
+mod writes;
 
 pub use action::{Action, Ephemeral, Expires};
 pub use attribute_map::AttributeMap;
@@ -137,6 +138,7 @@ pub use update::{Body, Clear, Mask, When, mentioned, set_of_element};
 pub use validator::{Form, Validator};
 pub use waiting::{Consistency, LifeStep, Poll, Sign, Wait, Waiting};
 pub use wire_form::WireForm;
+pub use writes::Writes;
 
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
@@ -257,6 +259,14 @@ pub struct Resource {
     pub soft_delete: Option<SoftDelete>,
     #[serde(default, skip_serializing_if = "Waiting::is_empty")]
     pub waiting: Waiting,
+    /// The documented reads of its tasks.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub polls: Vec<Poll>,
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub writes: Writes,
+    /// Whether the reads of a Terraform run share one request for the list.
+    #[serde(default, skip_serializing_if = "is_false")]
+    pub refreshes_from_list: bool,
     /// The operation that finds an object by its configured values when its id is unknown.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub find: Option<Operation>,
@@ -354,6 +364,10 @@ fn yes() -> bool {
 
 fn is_true(value: &bool) -> bool {
     *value
+}
+
+fn is_default<T: Default + PartialEq>(value: &T) -> bool {
+    *value == T::default()
 }
 
 fn is_false(value: &bool) -> bool {

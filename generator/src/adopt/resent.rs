@@ -32,10 +32,7 @@ pub fn is_needed_by_updates(resource: &Resource, address: &[String]) -> bool {
         _ if !is_sent => false,
         _ if update.always.contains(outermost) || is_in_list => true,
         _ if merges(update) => false,
-        _ => {
-            !around.is_empty()
-                || sends_all(update) && !Fact::KeepsOmitted.is_among(&resource.reasons)
-        }
+        _ => !around.is_empty() || sends_all(update) && !resource.writes.keeps_omitted,
     };
     resource.operations.update.as_ref().is_some_and(needs)
 }

@@ -3,8 +3,8 @@
 use super::request::{Input, Layout};
 use super::{elements, places, readiness};
 use crate::model::{
-    Attribute, AttributeMap, Body, Clear, Fact, Gone, LifeStep, Method, OnDestroy, Operation,
-    Presence, Resource, Sent, Sign, Switch, Switched, Then, Told, Wait, When,
+    Attribute, AttributeMap, Body, Clear, Gone, LifeStep, Method, OnDestroy, Operation, Presence,
+    Resource, Sent, Sign, Switch, Switched, Then, Told, Wait, When,
 };
 use crate::source::property_path;
 use openapi_mock::description::{Entries, Key, Location, Move, Role, State, Step, Task};
@@ -246,7 +246,7 @@ fn add_removals(resource: &Resource, operation: &Operation, layout: &Layout, ste
         Body::Changed => false,
         _ => operation.method == Method::Put,
     };
-    let drops_omitted = is_full && !Fact::KeepsOmitted.is_among(&resource.reasons);
+    let drops_omitted = is_full && !resource.writes.keeps_omitted;
     let is_carried = |name: &str, attribute: &Attribute| match &operation.body {
         Body::Only(names) => names.iter().any(|own| own == name),
         _ => layout.object.is_some() && matches!(attribute.sent, Sent::Always | Sent::OnUpdate),

@@ -10,7 +10,7 @@ mod waiting;
 
 pub use plain::{attribute, operation};
 
-use crate::model::data::{Converts, Direction, Expression, MaxProperties, ReadOnlyProperties};
+use crate::model::data::{Converts, Direction, Expression};
 use crate::model::*;
 use alone::{actions, ephemeral};
 use paging::pages;
@@ -327,7 +327,15 @@ pub fn provider(text: &str) -> Provider {
         .iter()
         .flat_map(|places| places.split(' ').map(str::to_owned))
         .collect(),
-        reasons: vec![Fact::RefreshesFromList.because(text), Fact::KeepsOmitted.because(text), Fact::ExactWrites.because(text), Reason::of(MaxProperties(1)), Reason::of(ReadOnlyProperties(vec![&format!("/{text}")])), waiting::poll(text), Reason::of(Expression { key: Converts::Itself.key(Direction::FromResponse), source: text }), Reason {
+        polls: vec![waiting::poll(text)],
+        writes: Writes {
+            exact: true,
+            keeps_omitted: true,
+            max_properties: Some(1),
+            read_only: vec![format!("/{text}")],
+        },
+        refreshes_from_list: true,
+        reasons: vec![ Reason::of(Expression { key: Converts::Itself.key(Direction::FromResponse), source: text }), Reason {
             rule: "text".to_owned(),
             because: text.to_owned(),
         }],

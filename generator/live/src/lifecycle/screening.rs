@@ -12,7 +12,7 @@ use crate::plan::candidates;
 use crate::table::Listed;
 use crate::table::blame::named_arguments;
 use crate::table::trace::select;
-use gen_model::model::{Fact, Kind};
+use gen_model::model::Kind;
 use serde_json::Value as Json;
 use tfsdk_rest::observe::Adaptation;
 
@@ -136,8 +136,7 @@ impl Lifecycle<'_> {
 
     /// For a resource that refreshes from its list, notes the subject's read beside its element there.
     pub(super) async fn compare_refresh(&mut self) -> Option<()> {
-        let refreshes_from_list =
-            Fact::RefreshesFromList.is_among(&self.test_plan.resource.reasons);
+        let refreshes_from_list = self.test_plan.resource.refreshes_from_list;
         let server = &self.context.server;
         let index = server
             .latest(&self.subject.marker)

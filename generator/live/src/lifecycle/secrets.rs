@@ -91,7 +91,7 @@ impl Lifecycle<'_> {
             return false;
         };
         let is_replaced = (update.sends_full_object() || update.body == Body::Echo)
-            && !Fact::KeepsOmitted.is_among(&resource.reasons);
+            && !resource.writes.keeps_omitted;
         let is_decided = attribute.is(Fact::KeptByOmission)
             || attribute.is(Fact::KeptByMask)
             || self.context.kept_secrets.borrow().contains_key(path);

@@ -1,7 +1,7 @@
 //! Says once what is now on for a provider whose lock is from an earlier mapping version. The next lock is not.
 
 use crate::diagnostic::{Code, Diagnostic, Sink};
-use crate::model::{Fact, Provider};
+use crate::model::Provider;
 use tfsdk_conventions::Safeguard;
 use tfsdk_conventions::suggestion::Suggestion;
 
@@ -40,12 +40,9 @@ pub(super) fn note(previous: &Provider, model: &Provider, sink: &mut Sink) {
 fn newly_exact<'a>(previous: &Provider, model: &'a Provider) -> Option<&'a str> {
     let was_exact = |type_name: &str| {
         let locked = previous.resources.get(type_name);
-        locked.is_none_or(|one| Fact::ExactWrites.is_among(&one.reasons))
+        locked.is_none_or(|one| one.writes.exact)
     };
-    let mut exact = model
-        .resources
-        .iter()
-        .filter(|(_, one)| Fact::ExactWrites.is_among(&one.reasons));
+    let mut exact = model.resources.iter().filter(|(_, one)| one.writes.exact);
     let (type_name, _) = exact.find(|(type_name, _)| !was_exact(type_name))?;
     Some(type_name)
 }

@@ -1,6 +1,6 @@
 //! The model of Terraform actions and ephemeral resources, neither of which has state.
 
-use super::{Attributes, Operation, Reason, Wait};
+use super::{Attributes, Operation, Poll, Reason, Wait};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 
@@ -19,6 +19,9 @@ pub struct Action {
     /// The tasks to poll after the request.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub waits: Vec<Wait>,
+    /// The documented reads of those tasks.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub polls: Vec<Poll>,
     /// The default timeout in seconds. If set, the action has a `timeouts` attribute.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub limit: Option<u64>,

@@ -90,9 +90,9 @@ facts! {
     Echoed = "sent.echoed",
     /// An update sends it, or the other properties of its references, as a read in the same apply has them.
     SentBack = "sent.back",
-    /// It carries the JSON pointers of the read-only properties that have no attribute.
+    /// It explains `writes.read_only`.
     ReadOnlyProperties = "update.read_only",
-    /// It carries a [`Poll`](super::Poll).
+    /// It explains one of `polls`.
     Polled = "wait.poll",
     /// It is a member of a list whose objects have requests of their own, and a change of it replaces only its element.
     ReplacesElement = "replace.element",
@@ -158,8 +158,6 @@ facts! {
     NoDelete = "destroy.forget",
     WaitUndecided = "wait.undecided",
     ListResource = "list.resource",
-    /// Reads share the list.
-    RefreshesFromList = "refresh.mapping",
     MappedEphemeral = "ephemeral.mapping",
     /// The resource is one variant of a mapping entry that is split.
     SplitVariant = "variants.mapping",
@@ -172,10 +170,6 @@ facts! {
     WholeSet = "singleton.whole_set",
     ReadElsewhere = "read.elsewhere",
     UpdateBelow = "update.subpath",
-    /// The update has a full body, and the document shows that the server keeps what that omits.
-    KeepsOmitted = "update.keeps_omitted",
-    /// It carries the `maxProperties` of the update.
-    MaxProperties = "update.max_properties",
     /// The operations have the create's noun and need what it yields; their paths follow no REST convention.
     Assembled = "create.evidence",
     ReadByEvidence = "read.evidence",
@@ -216,8 +210,6 @@ facts! {
     CreateOption = "mapping.create_option",
     /// Its entry or a rule has `inferred: keep`.
     KeepsInferred = "mapping.inferred",
-    /// Its requests leave out what the plan does not change, and those around its delete must succeed.
-    ExactWrites = "writes.exact",
 }
 
 impl Fact {

@@ -5,10 +5,11 @@
 //! | --- | --- |
 //! | `always` of a `GET` under `then` | `role: {read: […]}` |
 //! | `mapping.sets: {"then":0,"sets":…}` | `role: {switch: {sets: …}}` of that request |
+//! | `update.max_properties: 3` | `writes: {max_properties: 3}` |
 
 use super::{
-    AttributeMap, Body, Kind, Method, Provider, Reason, Resource, Switch, Switched, Then, ThenRole,
-    set_of_element,
+    AttributeMap, Body, Kind, Method, Poll, Provider, Reason, Resource, Switch, Switched, Then,
+    ThenRole, set_of_element,
 };
 use serde::Deserialize;
 use std::collections::BTreeMap;
@@ -23,6 +24,12 @@ pub fn migrate(model: &mut Provider) -> Result<(), String> {
             assign_role(then, &resource.attributes);
         }
         assign_switches(name, resource)?;
+        assign_writes(resource);
+        resource.refreshes_from_list |= has(&resource.reasons, "refresh.mapping");
+        resource.polls.extend(polls(&resource.reasons));
+    }
+    for action in model.actions.values_mut() {
+        action.polls.extend(polls(&action.reasons));
     }
     Ok(())
 }
@@ -31,6 +38,10 @@ pub fn migrate(model: &mut Provider) -> Result<(), String> {
 fn texts<'a>(reasons: &'a [Reason], rule: &'a str) -> impl Iterator<Item = &'a str> {
     let own = reasons.iter().filter(move |one| one.rule == rule);
     own.map(|one| one.because.as_str())
+}
+
+fn has(reasons: &[Reason], rule: &str) -> bool {
+    texts(reasons, rule).next().is_some()
 }
 
 fn assign_role(then: &mut Then, attributes: &AttributeMap) {
@@ -78,4 +89,24 @@ fn assign_switches(name: &str, resource: &mut Resource) -> Result<(), String> {
         request.role = ThenRole::Switch(Switch { sets, requires });
     }
     Ok(())
+}
+
+fn assign_writes(
+    Resource {
+        writes, reasons, ..
+    }: &mut Resource,
+) {
+    writes.exact |= has(reasons, "writes.exact");
+    writes.keeps_omitted |= has(reasons, "update.keeps_omitted");
+    if let Some(limit) = texts(reasons, "update.max_properties").find_map(|text| text.parse().ok())
+    {
+        writes.max_properties = Some(limit);
+    }
+    if let Some(reason) = reasons.iter().find(|one| one.rule == "update.read_only") {
+        writes.read_only = reason.names().map(str::to_owned).collect();
+    }
+}
+
+fn polls(reasons: &[Reason]) -> impl Iterator<Item = Poll> {
+    texts(reasons, "wait.poll").filter_map(|text| serde_json::from_str(text).ok())
 }

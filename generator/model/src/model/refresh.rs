@@ -1,13 +1,6 @@
 //! Decides which resources can be refreshed from one shared list request, instead of one read for each object.
 
-use super::{Fact, IfMatch, Method, Operation, Provider, Resource};
-
-impl Provider {
-    /// The resource types whose reads share their list.
-    pub fn refreshed_from_list(&self) -> impl Iterator<Item = &str> {
-        self.resources_with(Fact::RefreshesFromList)
-    }
-}
+use super::{IfMatch, Method, Operation, Resource};
 
 impl Resource {
     /// The list operation, if a `list` block can supply its parents, which excludes `metadata.namespace`.

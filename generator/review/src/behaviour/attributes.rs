@@ -74,7 +74,7 @@ fn own_fields(name: &str, attribute: &Attribute) -> Fields {
     };
     canonical::omit_default_paths(name, &mut own);
     table::sort_tables(&mut own);
-    let mut stored = effective(json!(own), &own.reasons);
+    let mut stored = effective(json!(own), Vec::new(), &own.reasons);
     stored["kind"] = json!(type_name(&attribute.kind));
     stored["masked_by_description"] = json!(is_masked_by_description(name, attribute));
     let mut fields = fields::of(stored);

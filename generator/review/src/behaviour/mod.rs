@@ -2,7 +2,7 @@
 //!
 //! A new field of the model is therefore covered without a change here, and leaves records valid while it has its
 //! default, which the model omits. This file divides the model into named parts, and `attributes` adds a part for each
-//! attribute. `canonical`, `expression` and `table` give equal behaviour one spelling, and `fields` prepares it for the record.
+//! attribute. `canonical`, `expression` and `table` give equal behaviour one spelling, and `recorded` and `fields` prepare it for the record.
 //!
 //! Records store the result, so a change of a name or a spelling in this folder makes them stale.
 
@@ -10,6 +10,7 @@ mod attributes;
 mod canonical;
 mod expression;
 mod fields;
+mod recorded;
 mod table;
 
 pub use fields::{Fields, is_digest};
@@ -19,6 +20,7 @@ use attributes::Objects;
 use gen_model::model::data::Expression;
 use gen_model::model::{Provider, Reason};
 use gen_model::naming;
+use recorded::{Recorded, one_or_all};
 use serde_json::{Value as Json, json};
 use std::collections::{BTreeMap, BTreeSet};
 use tfsdk_conventions::Safeguard;
@@ -153,14 +155,12 @@ impl<'a> Behaviour<'a> {
     fn lifecycle(&self, managed: Managed<'a>) -> Parts {
         let mut resource = managed.resource.clone();
         resource.attributes = Default::default();
-        resource.operations = resource.operations.without_roles();
+        let recorded = recorded::take_of_resource(&mut resource);
         canonical::omit_default_import(&mut resource);
         for former in &mut resource.state.moved_from {
             *former = self.mask_type_prefix(former);
         }
-        let mut settings = effective(json!(resource), &resource.reasons);
-        settings["mapping.sets"] =
-            one_or_all(crate::digest::switches(&managed.resource.operations));
+        let mut settings = effective(json!(resource), recorded, &resource.reasons);
         let defaulted = self.model.extensions.defaulted(managed.type_name);
         settings["default_values"] = defaulted.collect();
         if let Some(own) = self.model.extensions.safeguards.get(managed.name()) {
@@ -192,19 +192,20 @@ impl<'a> Behaviour<'a> {
                 rest.arguments = Default::default();
                 rest.attributes = Default::default();
                 rest.hooks_of = self.mask_type_prefix(&source.hooks_of);
-                effective(json!(rest), &source.reasons)
+                effective(json!(rest), Vec::new(), &source.reasons)
             }
             Definition::Action(action) => {
                 parts.extend(self.objects.parts("attribute", &action.arguments));
                 let mut rest = action.clone();
                 rest.arguments = Default::default();
-                effective(json!(rest), &action.reasons)
+                let polls = recorded::take_polls(&mut rest.polls);
+                effective(json!(rest), vec![polls], &action.reasons)
             }
             Definition::Ephemeral(ephemeral) => {
                 parts.extend(self.objects.parts("attribute", &ephemeral.attributes));
                 let mut rest = ephemeral.clone();
                 rest.attributes = Default::default();
-                effective(json!(rest), &ephemeral.reasons)
+                effective(json!(rest), Vec::new(), &ephemeral.reasons)
             }
         };
         parts.insert(SETTINGS.to_owned(), fields::of(settings));
@@ -243,12 +244,15 @@ fn add_safeguards(model: &Provider, settings: &mut Json) {
 }
 
 /// A stored type or attribute without what cannot matter, and with the facts among its `reasons` as fields.
-fn effective(mut stored: Json, reasons: &[Reason]) -> Json {
+fn effective(mut stored: Json, recorded: Recorded, reasons: &[Reason]) -> Json {
     for key in IGNORED {
         remove(&mut stored, key);
     }
     if let Some(message) = stored.get_mut("deprecated") {
         *message = json!(true);
+    }
+    for (name, value) in recorded {
+        stored[name] = value;
     }
     let mut facts = BTreeMap::<&str, Vec<Json>>::new();
     for reason in reasons {
@@ -262,16 +266,6 @@ fn effective(mut stored: Json, reasons: &[Reason]) -> Json {
         stored[rule] = one_or_all(data);
     }
     stored
-}
-
-/// Null for none.
-fn one_or_all(mut all: Vec<Json>) -> Json {
-    all.dedup();
-    match &all[..] {
-        [] => Json::Null,
-        [only] => only.clone(),
-        several => json!(several),
-    }
 }
 
 /// Removes the members at a dotted path.

@@ -7,7 +7,7 @@ use super::{Decided, Managed, request};
 use crate::spelling::{series, words};
 use gen_model::diagnostic::harmless;
 use gen_model::model::{
-    Attribute, Fact, Presence, Resource, Returned, Sent, Switch, Switched, Then, When,
+    Attribute, Presence, Resource, Returned, Sent, Switch, Switched, Then, When,
 };
 use serde_json::json;
 use tfsdk_conventions::placeholder::{ElementEdit, Side};
@@ -115,7 +115,7 @@ impl<'a> Trigger<'a> {
                 return Self::Updatable;
             }
         }
-        let is_exact = Fact::ExactWrites.is_among(&resource.reasons);
+        let is_exact = resource.writes.exact;
         for address in then.carried() {
             let is_attribute = resource.attributes.find(address).is_some();
             let name = if is_exact && is_attribute {

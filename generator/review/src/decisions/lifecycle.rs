@@ -87,7 +87,7 @@ fn read(managed: Managed<'_>) -> Decided<'_> {
         let text = "none: a refresh detects neither drift nor that the object was deleted";
         return Row::new(Label::Read, "", text).deciding(Json::Null).into();
     };
-    let from_list = Fact::RefreshesFromList.is_among(&managed.resource.reasons);
+    let from_list = managed.resource.refreshes_from_list;
     let mut decided = request::row(Label::Read, "", call, json!(from_list));
     if from_list {
         decided
@@ -110,8 +110,8 @@ fn update(managed: Managed<'_>) -> Decided<'_> {
             .deciding(Json::Null)
             .into();
     };
-    let keeps_omitted = Fact::KeepsOmitted.is_among(&resource.reasons);
-    let extra = json!([keeps_omitted, resource.max_properties()]);
+    let keeps_omitted = resource.writes.keeps_omitted;
+    let extra = json!([keeps_omitted, resource.writes.max_properties]);
     let mut decided = request::row(Label::Update, "", call, extra);
     if resource.element.is_some() {
         decided.row.details.clear();
@@ -125,7 +125,7 @@ fn update(managed: Managed<'_>) -> Decided<'_> {
             .row
             .add_details(["expects the server to keep omitted properties".to_owned()]);
     }
-    if let Some(most) = resource.max_properties() {
+    if let Some(most) = resource.writes.max_properties {
         decided
             .row
             .add_details([format!("at most {most} properties per request")]);
@@ -353,7 +353,7 @@ fn settings(managed: Managed<'_>) -> Vec<Row> {
         );
         add("hooks", text, json!(resource.hooks));
     }
-    if Fact::ExactWrites.is_among(&resource.reasons) {
+    if resource.writes.exact {
         let text = "exact_writes is on: requests leave out unchanged values, and a destroy stops if a request that must precede the delete fails";
         add("exact_writes", text.to_owned(), json!(true));
     }

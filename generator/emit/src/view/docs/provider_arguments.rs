@@ -52,7 +52,8 @@ pub fn items(provider: &Provider) -> Vec<String> {
         arguments.push(item(&argument, "Attributes", &text, ""));
     }
     let settings = provider.settings();
-    for control in control::of_provider(provider.refreshed_from_list().next().is_some()) {
+    let mut resources = provider.resources.values();
+    for control in control::of_provider(resources.any(|one| one.refreshes_from_list)) {
         if settings.iter().all(|one| one.name != control.name) {
             let (text, environment) = (control.description, control.environment(&provider.name));
             arguments.push(item(control.name, control.type_name, text, &environment));

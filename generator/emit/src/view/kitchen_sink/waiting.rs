@@ -38,11 +38,11 @@ pub fn waiting(text: &str) -> Waiting {
     }
 }
 
-pub fn poll(text: &str) -> Reason {
+pub fn poll(text: &str) -> Poll {
     let mut poll = Poll::default();
     poll.path = format!("/{text}");
     for arguments in [&mut poll.query, &mut poll.headers] {
         arguments.insert(text.to_owned(), Argument::Constant(text.to_owned()));
     }
-    Reason::of(poll)
+    poll
 }

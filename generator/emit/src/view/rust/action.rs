@@ -49,7 +49,7 @@ fn declaration(type_name: &str, action: &model::Action, arguments: Expression) -
         let waits = action.waits.iter().map(waiting::wait).collect();
         chain = chain.method("waits", [slice(waits)]);
     }
-    chain = super::behaviour::with_polls(chain, &action.reasons);
+    chain = super::behaviour::with_polls(chain, &action.polls);
     chain = super::behaviour::with_expressions(chain, &action.expressions());
     if let Some(limit) = action.limit {
         chain = chain.method("limit", [waiting::digits(limit)]);

@@ -2,9 +2,7 @@
 //! tasks, and how it writes.
 
 use super::expression::{Expression, atom, call, slice, source_code, string, tuple, with_list};
-use crate::model::{
-    Expressions, Fact, Poll, Reason, Resource, Switch, Switched, Then, ThenRole, When,
-};
+use crate::model::{Expressions, Poll, Resource, Switch, Switched, Then, ThenRole, When};
 
 /// The operations of the API that a resource does not use, and that its messages mention.
 #[derive(Clone, Copy, Default)]
@@ -15,21 +13,21 @@ pub struct Unused<'a> {
 
 /// Appends all of that to the `Binding` of `resource`.
 pub fn binding(mut chain: Expression, resource: &Resource, unused: Unused<'_>) -> Expression {
-    chain = with_polls(chain, &resource.reasons);
+    chain = with_polls(chain, &resource.polls);
     chain = with_expressions(chain, &resource.expressions());
-    for (fact, method) in [
-        (Fact::RefreshesFromList, "refreshed_from_list"),
-        (Fact::KeepsOmitted, "keeping_omitted"),
-        (Fact::ExactWrites, "exact_writes"),
+    for (is_on, method) in [
+        (resource.refreshes_from_list, "refreshed_from_list"),
+        (resource.writes.keeps_omitted, "keeping_omitted"),
+        (resource.writes.exact, "exact_writes"),
     ] {
-        if fact.is_among(&resource.reasons) {
+        if is_on {
             chain = chain.method(method, []);
         }
     }
-    if let Some(limit) = resource.max_properties() {
+    if let Some(limit) = resource.writes.max_properties {
         chain = chain.method("max_properties", [atom(limit.to_string())]);
     }
-    let read_only = resource.read_only_properties().into_iter().map(string);
+    let read_only = resource.writes.read_only.iter().map(|one| string(one));
     chain = with_list(chain, "read_only", read_only.collect());
     for (method, operations) in [
         ("unused_updates", unused.updates),
@@ -48,8 +46,7 @@ pub fn with_expressions(chain: Expression, expressions: &Expressions) -> Express
     with_list(chain, "expressions", all.collect())
 }
 
-pub fn with_polls(chain: Expression, reasons: &[Reason]) -> Expression {
-    let polls = Poll::all(reasons);
+pub fn with_polls(chain: Expression, polls: &[Poll]) -> Expression {
     with_list(
         chain,
         "polls",

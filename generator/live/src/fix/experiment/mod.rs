@@ -79,7 +79,6 @@ use crate::table::trace::Tracer;
 use crate::table::{Table, Write};
 use early_list::EarlyList;
 use gen_lower::report::Analysis;
-use gen_model::model::Fact;
 use list::After;
 use requests::Requests;
 use second_object::Deletes;
@@ -150,7 +149,7 @@ pub async fn run(
     let fixture = Fixture::start(context, analysis, test_plans).await?;
     let resource = &fixture.test_plan.resource;
     let could_refresh_from_list = resource.why_read_singly().is_none();
-    let refreshes_from_list = Fact::RefreshesFromList.is_among(&resource.reasons);
+    let refreshes_from_list = resource.refreshes_from_list;
     let compares_list = could_refresh_from_list
         && settings.settled.is_empty()
         && (settings.may_propose_list_refresh || refreshes_from_list);

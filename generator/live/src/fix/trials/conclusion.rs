@@ -12,7 +12,6 @@ use crate::lifecycle::Scope;
 use crate::log::Observed;
 use crate::outcome::{Key, Outcome};
 use crate::table::Table;
-use gen_model::model::Fact;
 use std::collections::BTreeMap;
 
 /// The result for one resource.
@@ -141,7 +140,7 @@ impl ResourceTest<'_, '_> {
         let Some(test_plan) = self.test_plan() else {
             return;
         };
-        let notes = match Fact::RefreshesFromList.is_among(&test_plan.resource.reasons) {
+        let notes = match test_plan.resource.refreshes_from_list {
             true => &mut outcome.notes,
             false => &mut outcome.remarks,
         };

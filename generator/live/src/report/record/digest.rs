@@ -3,7 +3,7 @@
 //! They are taken from the model in the form that `model.yaml` stores, which omits defaults, so a new version of `gen`
 //! gives the same ones. A change of this file makes every stored proof stale.
 
-use gen_model::model::{AttributeMap, Fact, Provider, Resource};
+use gen_model::model::{AttributeMap, Provider, Resource};
 use gen_review::digest;
 use serde::Deserialize;
 use serde_json::{Value as Json, json};
@@ -89,9 +89,9 @@ fn requests(model: &Provider, type_name: &str, resource: &Resource) -> Json {
         "element": resource.element,
         "hooks": resource.hooks,
         "headers": model.headers,
-        "from_list": model.refreshed_from_list().any(|name| name == type_name),
-        "keeps_omitted": Fact::KeepsOmitted.is_among(&resource.reasons),
-        "max_properties": resource.max_properties(),
+        "from_list": resource.refreshes_from_list,
+        "keeps_omitted": resource.writes.keeps_omitted,
+        "max_properties": resource.writes.max_properties,
     });
     let switches = digest::switches(&resource.operations);
     if !switches.is_empty() {

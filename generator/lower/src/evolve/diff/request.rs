@@ -83,7 +83,7 @@ pub(super) fn resource(old: &Resource, new: &Resource, is_relocated: bool, log: 
         find from_provider versions owns_listed soft_delete waiting on_conflict element hooks
     } except {
         at description deprecated attributes import on_destroy protected_by schema_version state doubts reasons
-        operations twins constraints
+        operations twins constraints polls writes refreshes_from_list
     }));
     expressions([old, new].map(Resource::expressions), log);
     switches(old, new, log);
@@ -223,7 +223,7 @@ pub(super) fn ephemeral(old: &Ephemeral, new: &Ephemeral, log: &mut ChangeLog) {
 pub(super) fn action(old: &Action, new: &Action, log: &mut ChangeLog) {
     let found = differences!(old, new, log, Action {
         call from_provider waits limit tells
-    } except { description deprecated arguments reasons });
+    } except { description deprecated arguments polls reasons });
     expressions([old, new].map(Action::expressions), log);
     report("", found, log, |path, one| match path {
         ["call", field @ ..] => is_transport(field, one),

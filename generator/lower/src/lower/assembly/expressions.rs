@@ -8,7 +8,7 @@ use crate::lower::reference::lookup;
 use crate::mapping::{OperationMapping, Placed, ResourceMapping};
 use crate::model::data::{Converts, Direction, Expression, ExpressionKey};
 use crate::model::{
-    Attribute, AttributeMap, Body, DataSource, Fact, Lookup, Method, Operation, Presence, Provider,
+    Attribute, AttributeMap, Body, DataSource, Lookup, Method, Operation, Presence, Provider,
     Reason, Resource, Sent, Then, ThenRole,
 };
 use crate::source::Position;
@@ -365,7 +365,7 @@ pub fn report(context: Context<'_>, provider: &Provider, sink: &mut Sink) {
                 && ["$plan", "$prior"]
                     .iter()
                     .any(|variable| names(&source, variable));
-            if needs_state && Fact::RefreshesFromList.is_among(&resource.reasons) {
+            if needs_state && resource.refreshes_from_list {
                 let message = format!(
                     "`{name}` cannot be refreshed from its list: the expression at `{key}` needs each object's state"
                 );

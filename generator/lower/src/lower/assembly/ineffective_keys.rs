@@ -419,12 +419,10 @@ fn normalize_attributes(attributes: &mut AttributeMap) {
 
 /// Keeps the reasons that the generated code depends on.
 fn keep_facts(reasons: &mut Vec<Reason>) {
-    const FACTS: [Fact; 16] = [
-        Fact::ExactWrites,
+    const FACTS: [Fact; 13] = [
         Fact::Expression,
         Fact::SentBack,
         Fact::ResetByFollowUp,
-        Fact::KeepsOmitted,
         Fact::Key,
         Fact::MaybeReturned,
         Fact::SurvivesRenames,
@@ -435,7 +433,6 @@ fn keep_facts(reasons: &mut Vec<Reason>) {
         Fact::KeptByMask,
         Fact::ReadAs,
         Fact::SentAs,
-        Fact::RefreshesFromList,
     ];
     reasons.retain(|reason| FACTS.iter().any(|fact| reason.is(*fact)));
 }

@@ -7,7 +7,7 @@ use crate::lower::decided;
 use crate::lower::overrides::renaming;
 use crate::mapping::keys::{AttributeKey, BlockKey, ResourceKey, SettingsKey};
 use crate::mapping::{Mapping, ResourceMapping};
-use crate::model::{self, Attribute, Fact};
+use crate::model::{self, Attribute};
 use crate::source::Pointer;
 
 /// Whether the command is about the entry, which `pet`, `acme_pet.name` and `data.pet` all name.
@@ -23,9 +23,7 @@ pub fn is_subject(mapping: &Mapping, name: &str) -> bool {
 pub fn was_used(pointer: &Pointer, entry: &ResourceMapping, resource: &model::Resource) -> bool {
     let steps = Vec::from_iter(pointer.segments());
     match &steps[..] {
-        [key] if key == ResourceKey::Refresh.name() => {
-            Fact::RefreshesFromList.is_among(&resource.reasons)
-        }
+        [key] if key == ResourceKey::Refresh.name() => resource.refreshes_from_list,
         [group, address, key] if group == ResourceKey::Attributes.name() => {
             let attribute = resource
                 .attributes

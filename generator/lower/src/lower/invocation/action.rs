@@ -156,6 +156,7 @@ fn lower(
         call: invocation.call,
         from_provider: BTreeMap::new(),
         waits,
+        polls: Vec::new(),
         tells,
         reasons,
     })

@@ -9,10 +9,7 @@ use crate::lower::operation::arguments::Parameters;
 use crate::lower::operation::parameter_names::Names;
 use crate::lower::reference::lookup::unmatched;
 use crate::mapping::OperationMapping;
-use crate::model::data::MaxProperties;
-use crate::model::{
-    self, AttributeMap, Body, Fact, Mask, Operations, Presence, Reason, Sent, Style,
-};
+use crate::model::{self, AttributeMap, Body, Fact, Mask, Operations, Presence, Sent, Style};
 use crate::openapi::{Api, Location, Operation, Schema, Shape};
 
 /// Sets the update's body format, field mask and parameters.
@@ -91,7 +88,11 @@ pub fn limit_properties(shapes: &Shapes, resource: &mut model::Resource) {
         if call.sends_full_object() {
             call.body = Body::Changed;
         }
-        resource.reasons.push(Reason::of(MaxProperties(limit)));
+        resource.writes.max_properties = limit.try_into().ok();
+        let because = format!("one request of the update takes at most {limit} of its properties");
+        resource
+            .reasons
+            .push(infer::reason("update.max_properties", because));
     }
 }
 
@@ -126,7 +127,10 @@ pub fn note_kept_secrets(
     {
         let because =
             "the update requires nothing that the create does, so it keeps a secret that it omits";
-        resource.reasons.push(Fact::KeepsOmitted.because(because));
+        resource.writes.keeps_omitted = true;
+        resource
+            .reasons
+            .push(infer::reason("update.keeps_omitted", because));
     }
 }
 

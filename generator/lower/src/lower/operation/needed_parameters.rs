@@ -62,7 +62,8 @@ pub fn add_polls(context: Context<'_>, provider: &mut Provider) {
         };
         let steps = Vec::from_iter(operations.steps().into_iter().flatten());
         let polls = sources.polls(&resource.waiting.waits, &steps, &tasks);
-        record(&polls, &mut resource.reasons);
+        explain(&polls, &mut resource.reasons);
+        resource.polls = polls;
     }
     for action in provider.actions.values_mut() {
         let sources = Sources {
@@ -73,13 +74,20 @@ pub fn add_polls(context: Context<'_>, provider: &mut Provider) {
             read: None,
         };
         let polls = sources.polls(&action.waits, &[&action.call], &tasks);
-        record(&polls, &mut action.reasons);
+        explain(&polls, &mut action.reasons);
+        action.polls = polls;
     }
 }
 
-fn record(polls: &[Poll], reasons: &mut Vec<Reason>) {
+fn explain(polls: &[Poll], reasons: &mut Vec<Reason>) {
     reasons.retain(|reason| !reason.is(Fact::Polled));
-    reasons.extend(polls.iter().cloned().map(Reason::of));
+    for poll in polls {
+        let because = format!(
+            "a poll of `{}` sends the parameters that the document has for it",
+            poll.path
+        );
+        reasons.push(Fact::Polled.because(because));
+    }
 }
 
 fn has(poll: &Poll, argument: &Argument) -> bool {

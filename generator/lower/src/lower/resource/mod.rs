@@ -41,7 +41,7 @@ use crate::lower::overrides::renaming;
 use crate::lower::overrides::rules::Settings;
 use crate::mapping::ResourceMapping;
 use crate::model::{
-    AttributeMap, Fact, OnConflict, OnDestroy, Operations, Reason, Resource, Waiting,
+    AttributeMap, Fact, OnConflict, OnDestroy, Operations, Reason, Resource, Waiting, Writes,
 };
 use crate::openapi::Operation;
 use std::collections::BTreeMap;
@@ -161,6 +161,9 @@ fn draft(
         owns_listed: Vec::new(),
         soft_delete: None,
         waiting: Waiting::default(),
+        polls: Vec::new(),
+        writes: Writes::default(),
+        refreshes_from_list: false,
         find: None,
         element: None,
         doubts: Vec::new(),

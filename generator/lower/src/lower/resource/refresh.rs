@@ -1,11 +1,12 @@
 //! Applies the mapping's `refresh: list`: the provider refreshes objects from one list, instead of reading each.
 
 use crate::diagnostic::{Code, Diagnostic, Sink};
+use crate::infer;
 use crate::infer::json_pointer::{names, normalize, schema_at};
 use crate::lower::context::Subject;
 use crate::lower::reference::operation_index::spelled;
 use crate::mapping::{Extent, Mapping, Refresh, ResourceMapping};
-use crate::model::{Attribute, Fact, Kind, Operation, Resource};
+use crate::model::{Attribute, Kind, Operation, Resource};
 use crate::openapi::Api;
 use crate::source::Position;
 use tfsdk_conventions::suggestion::Suggestion;
@@ -47,7 +48,11 @@ pub fn decide(subject: Subject<'_>, resource: &mut Resource, sink: &mut Sink) {
             "write {line}, or add the property to the list with an overlay"
         )));
     } else {
-        (resource.reasons).push(Fact::RefreshesFromList.because("the mapping has `refresh: list`"));
+        resource.refreshes_from_list = true;
+        let because = "the mapping has `refresh: list`";
+        resource
+            .reasons
+            .push(infer::reason("refresh.mapping", because));
     }
 }
 

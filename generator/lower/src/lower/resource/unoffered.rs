@@ -9,10 +9,7 @@ use crate::infer::{json_pointer, server_words};
 use crate::lexicon::values;
 use crate::lower::context::Context;
 use crate::lower::field::conventions::only_describes;
-use crate::model::data::ReadOnlyProperties;
-use crate::model::{
-    self, Attribute, AttributeMap, Fact, Kind, Presence, Reason, Resource, Returned, Sent,
-};
+use crate::model::{self, Attribute, AttributeMap, Fact, Kind, Presence, Resource, Returned, Sent};
 use crate::naming;
 use crate::openapi::{Additional, Api, Schema, Shape};
 use crate::source::Pointer;
@@ -53,6 +50,7 @@ struct Search<'a> {
 
 /// Runs on the final attributes, whether inference, the mapping or the lock has left properties out.
 pub fn decide(context: Context<'_>, resource: &mut Resource) {
+    resource.writes.read_only.clear();
     resource
         .reasons
         .retain(|reason| !reason.is(Fact::ReadOnlyProperties));
@@ -89,9 +87,12 @@ pub fn decide(context: Context<'_>, resource: &mut Resource) {
     search.object(&resource.attributes, &[], &root, is_full);
     if !search.read_only.is_empty() && !is_echo {
         search.read_only.dedup();
-        resource.reasons.push(Reason::of(ReadOnlyProperties(
-            search.read_only.iter().map(String::as_str).collect(),
-        )));
+        let pointers = search.read_only.join("`, `");
+        let because = format!("updates do not send back the read-only `{pointers}`");
+        resource
+            .reasons
+            .push(Fact::ReadOnlyProperties.because(because));
+        resource.writes.read_only = search.read_only;
     }
     for address in search.references {
         mark(&mut resource.attributes, &address);

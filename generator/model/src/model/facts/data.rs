@@ -1,12 +1,10 @@
 //! The data that some facts carry, with one type for each.
 //!
-//! The model's released structs cannot grow, so such data is stored in a [`Reason`]. Code writes it with [`Reason::of`]
-//! and reads it with [`Reason::get`]; only `text` knows how it is spelled.
+//! Such data steers lowering, the lock or the pages, and no provider acts on it. Code writes it with [`Reason::of`] and
+//! reads it with [`Reason::get`]; only `text` knows how it is spelled.
 //!
-//! For example, `Reason::of(MaxProperties(3))` is stored as `update.max_properties: 3`, and
-//! `Reason::find::<MaxProperties>(&resource.reasons)` reads it back.
-//!
-//! [`Poll`](crate::model::Poll) is stored in the same way.
+//! For example, `Reason::of(Noun("zone"))` is stored as ``page.noun: the document calls it `zone` ``, and
+//! `Reason::find::<Noun>(&resource.reasons)` reads it back.
 
 #[cfg(doc)]
 use crate::model::Reason;
@@ -152,14 +150,6 @@ pub struct VendorExtension<'a>(pub &'a str);
 /// The mapping entry that states the operations which the simulated search has found.
 #[derive(Debug, PartialEq)]
 pub struct Paired(pub Json);
-
-/// The JSON pointers of the read-only properties that have no attribute, and that updates do not send back.
-#[derive(Debug, PartialEq)]
-pub struct ReadOnlyProperties<'a>(pub Vec<&'a str>);
-
-/// The most properties that one request of an update may have.
-#[derive(Debug, PartialEq)]
-pub struct MaxProperties(pub u64);
 
 // What registry pages and examples need of the document.
 

@@ -20,14 +20,13 @@ const FLAGS: &[Fact] = &[
     Fact::SurvivesRenames,
     Fact::KeepsImported,
     Fact::MaybeReturned,
-    Fact::RefreshesFromList,
-    Fact::KeepsOmitted,
-    Fact::ExactWrites,
 ];
 
 /// They steer lowering, pages or tests. Whatever they mean for the provider shows in other values of the model.
 const WITHOUT_EFFECT: &[Fact] = &[
     Fact::Needed,
+    Fact::Polled,
+    Fact::ReadOnlyProperties,
     Fact::NeededByVariant,
     Fact::Json,
     Fact::AnyValue,

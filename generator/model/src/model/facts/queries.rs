@@ -2,10 +2,10 @@
 
 use super::Fact;
 use super::data::{
-    ImportExample, MappedByRule, MappedEntry, MappedReference, MaxProperties, Noun, PageText,
-    ReadAs, ReadOnlyProperties, RefersTo, RequestExample, SentAs, SplitVariant,
+    ImportExample, MappedByRule, MappedEntry, MappedReference, Noun, PageText, ReadAs, RefersTo,
+    RequestExample, SentAs, SplitVariant,
 };
-use crate::model::{Attribute, Page, Poll, Reason, Resource, WireForm};
+use crate::model::{Attribute, Page, Reason, Resource, WireForm};
 
 impl Reason {
     /// The name of the split mapping entry, if this reason marks its resource as a variant.
@@ -52,12 +52,6 @@ impl Attribute {
 
 #[doc(hidden)]
 impl Resource {
-    /// The most properties that one request of an update may have.
-    pub fn max_properties(&self) -> Option<usize> {
-        let MaxProperties(limit) = Reason::find(&self.reasons)?;
-        limit.try_into().ok()
-    }
-
     /// The arguments that the document's example of the create request sets; null if it has none.
     pub fn request_example(&self) -> serde_json::Value {
         let example = Reason::find(&self.reasons).map(|RequestExample(arguments)| arguments);
@@ -79,22 +73,6 @@ impl Resource {
     pub fn referenced_by(&self, address: &str) -> Option<&str> {
         let mut all = Reason::all::<RefersTo<'_>>(&self.reasons);
         Some(all.find(|one| one.address == address)?.target)
-    }
-}
-
-#[doc(hidden)]
-impl Resource {
-    /// The JSON pointers of the properties that updates do not send back.
-    pub fn read_only_properties(&self) -> Vec<&str> {
-        let found = Reason::find(&self.reasons);
-        found.map_or_else(Vec::new, |ReadOnlyProperties(pointers)| pointers)
-    }
-}
-
-impl Poll {
-    /// The documented reads of the tasks of a type with these `reasons`.
-    pub fn all(reasons: &[Reason]) -> Vec<Self> {
-        Reason::all(reasons).collect()
     }
 }
 

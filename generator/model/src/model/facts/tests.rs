@@ -2,10 +2,10 @@
 
 use super::data::{
     Converts, Direction, EntryDigests, Expression, ExpressionKey, ImportExample, InferredName,
-    MappedByRule, MappedEntry, MappedReference, MaxProperties, Noun, PageText, Paired, PathPattern,
-    ReadAs, ReadOnlyProperties, RefersTo, RequestExample, SentAs, SplitVariant, VendorExtension,
+    MappedByRule, MappedEntry, MappedReference, Noun, PageText, Paired, PathPattern, ReadAs,
+    RefersTo, RequestExample, SentAs, SplitVariant, VendorExtension,
 };
-use crate::model::{Argument, Attribute, Page, Poll, Reason, Resource, WireForm};
+use crate::model::{Attribute, Page, Reason, Resource, WireForm};
 use serde_json::json;
 use std::collections::BTreeMap;
 
@@ -63,23 +63,6 @@ fn mapped_keys_and_references() {
         ["from", "to", "read", "equal"]
     );
     assert_eq!(one.replaced_object().unwrap().wire, "/a/site");
-}
-
-#[test]
-fn polls_and_read_only_properties() {
-    let poll = Poll {
-        path: "/tasks/{id}".to_owned(),
-        query: BTreeMap::from([("teamId".into(), Argument::Attribute("team_id".into()))]),
-        headers: BTreeMap::new(),
-    };
-    pin!(
-        poll.clone(),
-        r#"wait.poll: {"path":"/tasks/{id}","query":{"teamId":{"attribute":"team_id"}}}"#
-    );
-    pin!(
-        ReadOnlyProperties(vec!["/_links", "/rules/*/href"]),
-        "update.read_only: updates do not send back the read-only `/_links`, `/rules/*/href`"
-    );
 }
 
 #[test]
@@ -165,13 +148,12 @@ fn each_reader_takes_only_its_own_reason() {
 }
 
 #[test]
-fn limits_and_targets_of_a_resource() {
+fn targets_and_examples_of_a_resource() {
     let mut one: Resource = serde_yaml::from_str(
         "{attributes: {}, import: [], operations: {create: {method: POST, path: /a}}}",
     )
     .unwrap();
     one.reasons.extend([
-        pin!(MaxProperties(3), "update.max_properties: 3"),
         pin!(
             RefersTo {
                 address: "site.id",
@@ -192,7 +174,6 @@ fn limits_and_targets_of_a_resource() {
         ),
         pin!(ImportExample("7/a"), "page.import: 7/a"),
     ]);
-    assert_eq!(one.max_properties(), Some(3));
     assert_eq!(one.referenced_by("site.id"), Some("acme_site"));
     assert_eq!(one.referenced_by("site"), None);
     assert_eq!(one.request_example()["size"], 2);

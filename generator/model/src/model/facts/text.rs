@@ -4,11 +4,11 @@
 
 use super::data::{
     Converts, Direction, EntryDigests, Expression, ExpressionKey, ImportExample, InferredName,
-    MappedByRule, MappedEntry, MappedReference, MaxProperties, Noun, PageText, Paired, PathPattern,
-    ReadAs, ReadOnlyProperties, RefersTo, RequestExample, SentAs, SplitVariant, VendorExtension,
+    MappedByRule, MappedEntry, MappedReference, Noun, PageText, Paired, PathPattern, ReadAs,
+    RefersTo, RequestExample, SentAs, SplitVariant, VendorExtension,
 };
 use super::{Fact, Topic};
-use crate::model::{Attribute, Poll, Reason, WireForm};
+use crate::model::{Attribute, Reason, WireForm};
 use serde_json::Value as Json;
 use std::fmt;
 
@@ -215,16 +215,6 @@ impl Stored<'_> for EntryDigests {
     }
 }
 
-impl Stored<'_> for Poll {
-    fn write(self) -> Reason {
-        Fact::Polled.because(serde_json::to_string(&self).unwrap_or_default())
-    }
-
-    fn read(reason: &Reason) -> Option<Self> {
-        serde_json::from_str(reason.text_of(Fact::Polled)?).ok()
-    }
-}
-
 impl<'a> Stored<'a> for InferredName<'a> {
     fn write(self) -> Reason {
         Reason {
@@ -268,28 +258,6 @@ impl Stored<'_> for Paired {
 
     fn read(reason: &Reason) -> Option<Self> {
         reason.text_of(Fact::Paired)?.parse().ok().map(Self)
-    }
-}
-
-impl<'a> Stored<'a> for ReadOnlyProperties<'a> {
-    fn write(self) -> Reason {
-        let pointers = quoted(&self.0);
-        Fact::ReadOnlyProperties
-            .because(format!("updates do not send back the read-only {pointers}"))
-    }
-
-    fn read(reason: &'a Reason) -> Option<Self> {
-        Some(Self(reason.names_of(Fact::ReadOnlyProperties)?.collect()))
-    }
-}
-
-impl Stored<'_> for MaxProperties {
-    fn write(self) -> Reason {
-        Fact::MaxProperties.because(self.0.to_string())
-    }
-
-    fn read(reason: &Reason) -> Option<Self> {
-        reason.text_of(Fact::MaxProperties)?.parse().ok().map(Self)
     }
 }
 

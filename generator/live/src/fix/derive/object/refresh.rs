@@ -8,7 +8,7 @@ use crate::fix::derive::{Drafts, Facts, Fix};
 use crate::plan::TestPlan;
 use crate::table::{Listed, Table};
 use gen_lower::report::Analysis;
-use gen_model::model::{AttributeMap, Fact, Kind, Presence};
+use gen_model::model::{AttributeMap, Kind, Presence};
 use serde_json::Value as Json;
 use tfsdk_conventions::suggestion::Suggestion;
 
@@ -23,14 +23,14 @@ pub fn refresh(table: &Table, analysis: &Analysis, drafts: &dyn Drafts) -> Optio
     let fix = Fix::new(&["refresh"], "list", evidence);
     let analysis = drafts.analyse(std::slice::from_ref(&fix)).ok()?;
     // The document may show that the list lacks an argument.
-    let reasons = drafts.test_plan(&analysis)?.resource.reasons;
-    Fact::RefreshesFromList.is_among(&reasons).then_some(fix)
+    let resource = drafts.test_plan(&analysis)?.resource;
+    resource.refreshes_from_list.then_some(fix)
 }
 
 /// A note for the report: why the mapping's `refresh: list` is unsafe, or why `--fix` does not suggest it.
 pub fn note_on_refresh(table: &Table, analysis: &Analysis, test_plan: &TestPlan) -> Option<String> {
     let facts = Facts::new(table, analysis, test_plan);
-    if Fact::RefreshesFromList.is_among(&test_plan.resource.reasons) {
+    if test_plan.resource.refreshes_from_list {
         let why = difference(&facts)?;
         let line = Suggestion::resource(analysis.model.entry_of(&test_plan.type_name))
             .set("refresh", "read");

@@ -43,7 +43,7 @@ use crate::lower::context::trial::Trial;
 use crate::lower::operation::needed_parameters;
 use crate::lower::provider::path_defaults;
 use crate::lower::{resource, suspicion};
-use crate::model::{Fact, Resource};
+use crate::model::Resource;
 use crate::openapi::Api;
 
 /// Lowers a resource, with the decisions that the lock keeps. If it keeps any, the resource as inferred is stored in
@@ -61,7 +61,7 @@ pub fn lower(
     // The requests that the lock has restored also need the type's scopes and required parameters.
     needed_parameters::complete(subject.context, &mut merged.outcome);
     suspicion::show_keys(&mut merged.outcome);
-    if !Fact::ExactWrites.is_among(&merged.outcome.reasons) {
+    if !merged.outcome.writes.exact {
         resource::exact_writes::decide(subject, &mut merged.outcome);
     }
     if let Ok(inferred) = inferred.outcome {

@@ -1,0 +1,21 @@
+//! How the writes of a resource depart from the usual requests.
+
+use super::is_false;
+use serde::{Deserialize, Serialize};
+
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(default, deny_unknown_fields)]
+pub struct Writes {
+    /// Requests leave out what the plan does not change, and those around the delete must succeed.
+    #[serde(skip_serializing_if = "is_false")]
+    pub exact: bool,
+    /// The update has a full body, and the document shows that the server keeps what that omits.
+    #[serde(skip_serializing_if = "is_false")]
+    pub keeps_omitted: bool,
+    /// The most properties that one request of an update may have.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub max_properties: Option<usize>,
+    /// The JSON pointers of the read-only properties that have no attribute, and that updates do not send back.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub read_only: Vec<String>,
+}

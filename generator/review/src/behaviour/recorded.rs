@@ -1,0 +1,56 @@
+//! Records name some fields of the model after the reasons that stored them up to format 4, and spell their values as
+//! those did. A field that is not named here keeps its own name.
+//!
+//! ```text
+//! writes: {max_properties: 3}        update.max_properties: "3"
+//! ```
+
+use gen_model::model::{Poll, Resource};
+use serde_json::{Value as Json, json};
+use std::mem::take;
+
+/// Values by their names in records. A null or `false` is not recorded.
+pub type Recorded = Vec<(&'static str, Json)>;
+
+/// Takes those fields out of `resource`.
+pub fn take_of_resource(resource: &mut Resource) -> Recorded {
+    let switches = crate::digest::switches(&resource.operations);
+    resource.operations = resource.operations.without_roles();
+    let writes = &mut resource.writes;
+    let limit = writes.max_properties.take().map(|limit| limit.to_string());
+    let read_only = match take(&mut writes.read_only).join("`, `") {
+        none if none.is_empty() => None,
+        pointers => Some(format!(
+            "updates do not send back the read-only `{pointers}`"
+        )),
+    };
+    vec![
+        ("mapping.sets", one_or_all(switches)),
+        ("writes.exact", json!(take(&mut writes.exact))),
+        (
+            "update.keeps_omitted",
+            json!(take(&mut writes.keeps_omitted)),
+        ),
+        ("update.max_properties", json!(limit)),
+        ("update.read_only", json!(read_only)),
+        (
+            "refresh.mapping",
+            json!(take(&mut resource.refreshes_from_list)),
+        ),
+        take_polls(&mut resource.polls),
+    ]
+}
+
+pub fn take_polls(polls: &mut Vec<Poll>) -> (&'static str, Json) {
+    let all = polls.drain(..).map(|poll| json!(poll));
+    ("wait.poll", one_or_all(all.collect()))
+}
+
+pub fn one_or_all(mut all: Vec<Json>) -> Json {
+    all.dedup();
+    match &all[..] {
+        [] => Json::Null,
+        [only] => only.clone(),
+        several => json!(several),
+    }
+}
