@@ -60,28 +60,28 @@ fn attribute(
         model::PlanRule::KeepsPriorValue => built.keeps_prior_value(),
         model::PlanRule::ChangesOnUpdate => built.changes_on_update(),
     };
-    if attribute.is(model::Fact::Key) {
+    if attribute.handling.identifies {
         built = built.identifies();
     }
-    if attribute.is(model::Fact::MaybeReturned) {
+    if attribute.handling.maybe_returned {
         built = built.maybe_returned();
     }
-    if attribute.is(model::Fact::AcceptsSimilar) {
+    if attribute.handling.strictness == model::Strictness::Similar {
         built = built.accepts_similar();
     }
-    if attribute.is(model::Fact::KeptByOmission) {
+    if attribute.handling.kept_by == Some(model::KeptBy::Omission) {
         built = built.kept_by_omission();
     }
-    if attribute.is(model::Fact::KeptByMask) {
+    if attribute.handling.kept_by == Some(model::KeptBy::Mask) {
         built = built.kept_by_mask();
     }
-    if attribute.is(model::Fact::SurvivesRenames) {
+    if attribute.handling.survives_renames {
         built = built.survives_renames();
     }
-    if attribute.is(model::Fact::KeepsImported) {
+    if attribute.handling.keeps_imported {
         built = built.keeps_imported();
     }
-    if attribute.is(model::Fact::SentBack) {
+    if attribute.handling.sent_back {
         built = built.sent_back();
     }
     built = match attribute.sent {
@@ -91,7 +91,7 @@ fn attribute(
         model::Sent::Never => built.not_sent(),
     };
     built = match &attribute.equality {
-        model::Equality::Exact if attribute.is(model::Fact::StrictlyEqual) => {
+        model::Equality::Exact if attribute.handling.strictness == model::Strictness::Exact => {
             built.equality(declared::Equality::Exact)
         }
         model::Equality::Exact => built,

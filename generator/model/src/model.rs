@@ -11,7 +11,7 @@
 //! | Which types are there beside plain resources? | `data_source`, `search`, `action`, `element`, `custom`, `beside` |
 //! | How are an object's attributes stored? | `attributes`, `attribute_map`, `share` |
 //! | Which type and values does an attribute have? | `kind`, `keyed_map`, `validator`, `refused`, `constraint` |
-//! | What does changing or removing it do? | `change`, `reset` |
+//! | What does changing or removing it do? | `change`, `reset`, `handling` |
 //! | Where and how do bodies have it? | `wire`, `wire_form`, `expressions` |
 //! | What does a request consist of? | `operation`, `method`, `parameter`, `placeholders`, `paging` |
 //! | What is the key, and where does each placeholder get its value? | `origin`, `slot`, `distinct_parameters` |
@@ -42,6 +42,7 @@ mod extensions;
 mod facts;
 mod format;
 mod format_4;
+mod handling;
 mod identity;
 mod keyed_map;
 mod kind;
@@ -107,6 +108,7 @@ pub use extensions::{
 pub use facts::data;
 pub use facts::{Fact, MappedKey, Topic};
 pub use format::{FORMAT_KEY, FORMAT_VERSION};
+pub use handling::{Handling, KeptBy, Strictness};
 pub use identity::{OnConflict, Told};
 pub use keyed_map::KeyedMap;
 pub use kind::{Kind, Scalar};
@@ -328,6 +330,8 @@ pub struct Attribute {
     pub reset: Option<Reset>,
     #[serde(default)]
     pub equality: Equality,
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub handling: Handling,
     /// A list of objects that Terraform sees as a map, by the key that its `equality` names.
     #[serde(default, skip_serializing_if = "is_false")]
     pub as_map: bool,

@@ -3,20 +3,10 @@
 //! They are taken from the model in the form that `model.yaml` stores, which omits defaults, so a new version of `gen`
 //! gives the same ones. A change of this file makes every stored review and proof stale.
 
-use gen_model::model::{Attribute, AttributeMap, Fact, Kind, Operations, Provider, Switch};
+use gen_model::model::{
+    Attribute, AttributeMap, Handling, KeptBy, Kind, Operations, Provider, Strictness, Switch,
+};
 use serde_json::{Value as Json, json};
-
-/// The facts that the runtime acts on, by names that never change.
-const FACTS: [(Fact, &str); 8] = [
-    (Fact::Key, "key"),
-    (Fact::MaybeReturned, "maybe_returned"),
-    (Fact::AcceptsSimilar, "similar"),
-    (Fact::SurvivesRenames, "survives_renames"),
-    (Fact::KeepsImported, "keeps_imported"),
-    (Fact::StrictlyEqual, "strict"),
-    (Fact::KeptByOmission, "kept_by_omission"),
-    (Fact::KeptByMask, "kept_by_mask"),
-];
 
 pub fn of(mut value: Json) -> String {
     value.sort_all_objects();
@@ -29,7 +19,6 @@ pub fn of(mut value: Json) -> String {
 
 /// How an attribute is planned, sent and compared. `object` gives the digest of its members.
 pub fn attribute(attribute: &Attribute, object: &mut dyn FnMut(&AttributeMap) -> String) -> Json {
-    let facts = FACTS.iter().filter(|(fact, _)| attribute.is(*fact));
     let mut of = kind(&attribute.kind, object);
     if attribute.as_map {
         of = json!({"as_map": of});
@@ -42,8 +31,27 @@ pub fn attribute(attribute: &Attribute, object: &mut dyn FnMut(&AttributeMap) ->
         "exchange": [attribute.sent, attribute.returned, attribute.write_only],
         "removal": [attribute.effective_clear(), attribute.effective_reset()],
         "equality": attribute.equality,
-        "facts": Json::from_iter(facts.map(|(_, name)| *name)),
+        "facts": facts(attribute.handling),
     })
+}
+
+/// By names that never change.
+fn facts(handling: Handling) -> Vec<&'static str> {
+    let all = [
+        (handling.identifies, "key"),
+        (handling.maybe_returned, "maybe_returned"),
+        (handling.strictness == Strictness::Similar, "similar"),
+        (handling.survives_renames, "survives_renames"),
+        (handling.keeps_imported, "keeps_imported"),
+        (handling.strictness == Strictness::Exact, "strict"),
+        (
+            handling.kept_by == Some(KeptBy::Omission),
+            "kept_by_omission",
+        ),
+        (handling.kept_by == Some(KeptBy::Mask), "kept_by_mask"),
+    ];
+    let holding = all.into_iter().filter(|(holds, _)| *holds);
+    holding.map(|(_, name)| name).collect()
 }
 
 fn kind(outer: &Kind, object: &mut dyn FnMut(&AttributeMap) -> String) -> Json {

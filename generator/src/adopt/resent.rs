@@ -6,7 +6,9 @@
 //! | A `PUT` of the whole object | Each such value that it has |
 //! | A `PATCH` | Those that it always sends, and the members of an object that it replaces |
 
-use crate::model::{Attribute, AttributeMap, Body, Fact, Kind, Method, Operation, Resource, Sent};
+use crate::model::{
+    Attribute, AttributeMap, Body, KeptBy, Kind, Method, Operation, Resource, Sent,
+};
 
 /// `address` has the names of the attribute and of those around it, the outermost first.
 pub fn is_needed_by_updates(resource: &Resource, address: &[String]) -> bool {
@@ -16,7 +18,7 @@ pub fn is_needed_by_updates(resource: &Resource, address: &[String]) -> bool {
     };
     if chain
         .iter()
-        .any(|one| one.replaces || one.is(Fact::KeptByOmission))
+        .any(|one| one.replaces || one.handling.kept_by == Some(KeptBy::Omission))
     {
         return false;
     }

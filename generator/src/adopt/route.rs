@@ -41,6 +41,7 @@ fn mark_parents_in_query(resource: &mut Resource) {
         if list.query.contains_key(parameter)
             && let Some(attribute) = resource.attributes.get_mut(name)
         {
+            attribute.handling.identifies = true;
             attribute
                 .reasons
                 .push(Fact::Key.because("the list requires it"));

@@ -61,17 +61,15 @@ pub fn attributes(text: &str) -> Attributes {
             Attribute {
                 plan: PlanRule::KeepsPriorValue,
                 wire: text.to_owned(),
-                reasons: vec![
-                    Fact::SurvivesRenames.because(text),
-                    Fact::KeepsImported.because(text),
-                    Fact::SentBack.because(text),
-                    Fact::MaybeReturned.because(text),
-                    Fact::AcceptsSimilar.because(text),
-                    Fact::KeptByOmission.because(text),
-                    Fact::KeptByMask.because(text),
-                    Fact::Key.because(text),
-                ]
-                .into(),
+                handling: Handling {
+                    identifies: true,
+                    maybe_returned: true,
+                    sent_back: true,
+                    survives_renames: true,
+                    keeps_imported: true,
+                    strictness: Strictness::Similar,
+                    kept_by: Some(KeptBy::Omission),
+                },
                 ..attribute(Kind::Integer, Presence::Computed)
             },
         ),
@@ -79,6 +77,10 @@ pub fn attributes(text: &str) -> Attributes {
             "number",
             Attribute {
                 default: Some(Literal::Number("1.50".to_owned())),
+                handling: Handling {
+                    kept_by: Some(KeptBy::Mask),
+                    ..Handling::default()
+                },
                 validators: vec![
                     Validator::AtLeast("0".to_owned()),
                     Validator::AtMost("1e30".to_owned()),

@@ -22,7 +22,7 @@ use super::samples::Sample;
 use crate::body;
 use crate::outcome::KeptBy;
 use crate::table::trace::select;
-use gen_model::model::{Body, Fact, Sent};
+use gen_model::model::{Body, Sent};
 use gen_search::tree::{self, Steps};
 use serde_json::Value as Json;
 use tfsdk_rest::observe::HttpRequest;
@@ -92,8 +92,7 @@ impl Lifecycle<'_> {
         };
         let is_replaced = (update.sends_full_object() || update.body == Body::Echo)
             && !resource.writes.keeps_omitted;
-        let is_decided = attribute.is(Fact::KeptByOmission)
-            || attribute.is(Fact::KeptByMask)
+        let is_decided = attribute.handling.kept_by.is_some()
             || self.context.kept_secrets.borrow().contains_key(path);
         // A read that lags would show the secret whatever the update has done.
         let is_prompt =

@@ -22,9 +22,9 @@ pub fn is_optional_scope(resource: &Resource, name: &str) -> bool {
         attribute.presence,
         Presence::Optional | Presence::OptionalComputed
     );
-    let is_required_somewhere = [Fact::Needed, Fact::RequiredParameter, Fact::Key]
-        .into_iter()
-        .any(|fact| attribute.is(fact));
+    let is_required_somewhere = attribute.is(Fact::Needed)
+        || attribute.is(Fact::RequiredParameter)
+        || attribute.handling.identifies;
     let operations = &resource.operations;
     let takes = |operation: &Operation| is_parameter(operation, name);
     let is_defaulted =

@@ -57,7 +57,7 @@ facts! {
     /// It carries the pattern of the path parameter that the attribute fills.
     PathPattern = "example.path_pattern",
     FillsId = "identity.path_parameter",
-    /// It fills a query parameter or a property that addresses the object.
+    /// A query parameter or a property addresses the object. Of an attribute, it explains `handling.identifies`.
     Key = "identity.key",
     FillsParent = "parent.path_parameter",
     RequiredParameter = "parameter.required",
@@ -88,7 +88,7 @@ facts! {
     Repeated = "sent.repeated",
     /// An update with a full body sends it back.
     Echoed = "sent.echoed",
-    /// An update sends it, or the other properties of its references, as a read in the same apply has them.
+    /// The field's attribute gets `handling.sent_back`.
     SentBack = "sent.back",
     /// It explains `writes.read_only`.
     ReadOnlyProperties = "update.read_only",
@@ -113,25 +113,13 @@ facts! {
     SuspectedSecret = "sensitive.suspected",
     /// It may be a secret, and the mapping dismisses that question.
     DismissedSecret = "sensitive.dismissed",
-    /// The mapping sets `equal: exact`, which the default equality is not, or the string is a regular expression.
-    StrictlyEqual = "equality.exact",
-    /// The mapping sets `equal: similar`.
-    AcceptsSimilar = "equality.similar",
-    /// The mapping sets `kept_by: omission`.
-    KeptByOmission = "sent.kept_by_omission",
-    /// The mapping sets `kept_by: mask`.
-    KeptByMask = "sent.kept_by_mask",
-    /// The mapping sets `volatile: false` for a computed string, which may be an id.
-    SurvivesRenames = "plan.survives_renames",
-    /// An imported value takes the place of the documented default.
-    KeepsImported = "removal.keeps_imported",
     /// The elements of the collection are also resources of their own.
     ManagedByChildren = "presence.children",
     /// Only the create takes it, and resources of their own change it afterwards.
     ChangedByChildren = "returned.children",
     /// Removing it resets it, because a follow-up request can.
     ResetByFollowUp = "removal.follow_up",
-    /// The document does not say whether responses have it.
+    /// The field's attribute gets `handling.maybe_returned`.
     MaybeReturned = "returned.maybe",
     MappedEntry = "mapping.attribute",
     MappedByRule = "mapping.rule",
@@ -235,6 +223,7 @@ impl Topic {
     pub const DELETE: Self = Self("delete");
     pub const LIST: Self = Self("list");
     pub const DATA_SOURCE: Self = Self("data_source");
+    pub const EQUALITY: Self = Self("equality");
     pub const FORMAT: Self = Self("format");
     pub const IDENTITY: Self = Self("identity");
     pub const NAME: Self = Self("name");

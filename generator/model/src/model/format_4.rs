@@ -6,10 +6,11 @@
 //! | `always` of a `GET` under `then` | `role: {read: […]}` |
 //! | `mapping.sets: {"then":0,"sets":…}` | `role: {switch: {sets: …}}` of that request |
 //! | `update.max_properties: 3` | `writes: {max_properties: 3}` |
+//! | `sent.back: an update sends …` | `handling: {sent_back: true}` |
 
 use super::{
-    AttributeMap, Body, Kind, Method, Poll, Provider, Reason, Resource, Switch, Switched, Then,
-    ThenRole, set_of_element,
+    Attribute, AttributeMap, Attributes, Body, KeptBy, Kind, Method, Poll, Provider, Reason,
+    Resource, Strictness, Switch, Switched, Then, ThenRole, set_of_element,
 };
 use serde::Deserialize;
 use std::collections::BTreeMap;
@@ -27,10 +28,20 @@ pub fn migrate(model: &mut Provider) -> Result<(), String> {
         assign_writes(resource);
         resource.refreshes_from_list |= has(&resource.reasons, "refresh.mapping");
         resource.polls.extend(polls(&resource.reasons));
+        migrate_object(&mut resource.attributes);
+    }
+    for source in model.data_sources.values_mut() {
+        source.arguments.values_mut().for_each(migrate_attribute);
+        migrate_object(&mut source.attributes);
     }
     for action in model.actions.values_mut() {
         action.polls.extend(polls(&action.reasons));
+        migrate_object(&mut action.arguments);
     }
+    for ephemeral in model.ephemeral.values_mut() {
+        migrate_object(&mut ephemeral.attributes);
+    }
+    model.objects.values_mut().for_each(migrate_object);
     Ok(())
 }
 
@@ -109,4 +120,31 @@ fn assign_writes(
 
 fn polls(reasons: &[Reason]) -> impl Iterator<Item = Poll> {
     texts(reasons, "wait.poll").filter_map(|text| serde_json::from_str(text).ok())
+}
+
+fn migrate_object(attributes: &mut Attributes) {
+    if attributes.shared().is_none() {
+        attributes.values_mut().for_each(migrate_attribute);
+    }
+}
+
+fn migrate_attribute(attribute: &mut Attribute) {
+    let handling = &mut attribute.handling;
+    for reason in &attribute.reasons {
+        match reason.rule.as_str() {
+            "identity.key" => handling.identifies = true,
+            "returned.maybe" => handling.maybe_returned = true,
+            "sent.back" => handling.sent_back = true,
+            "plan.survives_renames" => handling.survives_renames = true,
+            "removal.keeps_imported" => handling.keeps_imported = true,
+            "equality.exact" => handling.strictness = Strictness::Exact,
+            "equality.similar" => handling.strictness = Strictness::Similar,
+            "sent.kept_by_omission" => handling.kept_by = Some(KeptBy::Omission),
+            "sent.kept_by_mask" => handling.kept_by = Some(KeptBy::Mask),
+            _ => {}
+        }
+    }
+    if let Some(members) = attribute.kind.object_mut() {
+        migrate_object(members);
+    }
 }

@@ -47,7 +47,10 @@ impl Resource {
             let mut arguments = self.operations.read.iter().flat_map(Operation::arguments);
             arguments.any(|one| Argument::attribute(one) == Some(name))
                 && !is(name, Fact::FillsId)
-                && !is(name, Fact::Key)
+                && !self
+                    .attributes
+                    .find(name)
+                    .is_some_and(|one| one.handling.identifies)
         };
         let own = self.import.iter().rfind(|name| !is_scope(name));
         own.filter(|name| !is(name, Fact::FillsParent))

@@ -1,7 +1,7 @@
 //! A part for each attribute. Fully expanded, a type may have millions, so an object that recurs has parts only once,
 //! and a computed object has only a digest of each member.
 
-use super::{Fields, Parts, canonical, effective, fields, table};
+use super::{Fields, Parts, canonical, effective, fields, recorded, table};
 use crate::spelling::name_of;
 use gen_model::model::{Attribute, AttributeMap, Attributes, Kind, Presence};
 use serde_json::json;
@@ -74,7 +74,8 @@ fn own_fields(name: &str, attribute: &Attribute) -> Fields {
     };
     canonical::omit_default_paths(name, &mut own);
     table::sort_tables(&mut own);
-    let mut stored = effective(json!(own), Vec::new(), &own.reasons);
+    let recorded = recorded::take_of_attribute(&mut own);
+    let mut stored = effective(json!(own), recorded, &own.reasons);
     stored["kind"] = json!(type_name(&attribute.kind));
     stored["masked_by_description"] = json!(is_masked_by_description(name, attribute));
     let mut fields = fields::of(stored);

@@ -5,7 +5,7 @@
 //! writes: {max_properties: 3}        update.max_properties: "3"
 //! ```
 
-use gen_model::model::{Poll, Resource};
+use gen_model::model::{Attribute, KeptBy, Poll, Resource, Strictness};
 use serde_json::{Value as Json, json};
 use std::mem::take;
 
@@ -39,6 +39,27 @@ pub fn take_of_resource(resource: &mut Resource) -> Recorded {
         ),
         take_polls(&mut resource.polls),
     ]
+}
+
+pub fn take_of_attribute(attribute: &mut Attribute) -> Recorded {
+    let handling = &mut attribute.handling;
+    let (strictness, kept_by) = (take(&mut handling.strictness), handling.kept_by.take());
+    let flags = [
+        ("identity.key", take(&mut handling.identifies)),
+        ("returned.maybe", take(&mut handling.maybe_returned)),
+        ("sent.back", take(&mut handling.sent_back)),
+        (
+            "plan.survives_renames",
+            take(&mut handling.survives_renames),
+        ),
+        ("removal.keeps_imported", take(&mut handling.keeps_imported)),
+        ("equality.exact", strictness == Strictness::Exact),
+        ("equality.similar", strictness == Strictness::Similar),
+        ("sent.kept_by_omission", kept_by == Some(KeptBy::Omission)),
+        ("sent.kept_by_mask", kept_by == Some(KeptBy::Mask)),
+    ];
+    let set = flags.into_iter().filter(|(_, is_set)| *is_set);
+    set.map(|(name, _)| (name, json!(true))).collect()
 }
 
 pub fn take_polls(polls: &mut Vec<Poll>) -> (&'static str, Json) {

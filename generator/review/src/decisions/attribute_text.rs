@@ -4,8 +4,8 @@ use super::writes::is_within;
 use super::{Managed, removal, validators};
 use crate::spelling::{self, word, words};
 use gen_model::model::{
-    Attribute, Change, Equality, Fact, Kind, Operation, Part, PlanRule, Presence, Returned, Sent,
-    Then, Validator, Whole, WireForm,
+    Attribute, Change, Equality, Fact, KeptBy, Kind, Operation, Part, PlanRule, Presence, Returned,
+    Sent, Strictness, Then, Validator, Whole, WireForm,
 };
 use tfsdk_conventions::{fold, placeholder};
 
@@ -130,7 +130,7 @@ pub fn replaces_by_header(managed: Managed<'_>, address: &str, attribute: &Attri
     let mut headers = reads.flat_map(|read| read.headers.values().chain(read.cookies.values()));
     attribute.replaces
         && (attribute.sent, attribute.returned) == (Sent::Never, Returned::Never)
-        && !attribute.is(Fact::Key)
+        && !attribute.handling.identifies
         && headers.any(|header| header.attribute().is_some_and(|name| name == address))
 }
 
@@ -254,13 +254,13 @@ fn reading(managed: Managed<'_>, address: &str, attribute: &Attribute) -> Vec<St
         return details;
     }
     details.extend(comparison(attribute));
-    if attribute.is(Fact::AcceptsSimilar) {
+    if attribute.handling.strictness == Strictness::Similar {
         details.push("the server may normalise it without causing a diff".to_owned());
     }
-    if attribute.is(Fact::KeptByOmission) {
+    if attribute.handling.kept_by == Some(KeptBy::Omission) {
         details.push("expects the server to keep an omitted secret".to_owned());
     }
-    if attribute.is(Fact::KeptByMask) {
+    if attribute.handling.kept_by == Some(KeptBy::Mask) {
         details.push("expects the server to keep the secret when it gets its mask back".to_owned());
     }
     details
@@ -358,17 +358,18 @@ pub fn fine_print(chain: &[&Attribute]) -> Vec<String> {
     if attribute.returned == Returned::Never {
         details.push("a refresh does not set it".to_owned());
     }
+    let handling = attribute.handling;
     let facts = [
-        (Fact::Key, "identifies the object in requests"),
-        (Fact::MaybeReturned, "read if a response has it"),
+        (handling.identifies, "identifies the object in requests"),
+        (handling.maybe_returned, "read if a response has it"),
         (
-            Fact::SurvivesRenames,
+            handling.survives_renames,
             "stays the same when the object is renamed",
         ),
-        (Fact::KeepsImported, "keeps an imported value"),
-        (Fact::StrictlyEqual, "compared exactly"),
+        (handling.keeps_imported, "keeps an imported value"),
+        (handling.strictness == Strictness::Exact, "compared exactly"),
     ];
-    let facts = facts.into_iter().filter(|(fact, _)| attribute.is(*fact));
+    let facts = facts.into_iter().filter(|(holds, _)| *holds);
     details.extend(facts.map(|(_, text)| text.to_owned()));
     details.extend(validators::fine_print(attribute));
     details

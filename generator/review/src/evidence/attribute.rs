@@ -310,9 +310,8 @@ fn is_sent_by(role: Role, attribute: &Attribute) -> bool {
 
 /// Whether the request has the server's value, or names the attribute in its template.
 fn is_sent_anyway(message: &Message<'_>, address: &str, attribute: &Attribute) -> bool {
-    let is_sent_back = [Fact::Repeated, Fact::Echoed, Fact::SentBack]
-        .into_iter()
-        .any(|fact| attribute.is(fact));
+    let is_sent_back =
+        attribute.is(Fact::Repeated) || attribute.is(Fact::Echoed) || attribute.handling.sent_back;
     let mut named = message
         .call
         .inputs()

@@ -125,28 +125,28 @@ fn element(name: &str, attribute: &model::Attribute, object: String) -> Expressi
         model::PlanRule::KeepsPriorValue => chain.method("keeps_prior_value", []),
         model::PlanRule::ChangesOnUpdate => chain.method("changes_on_update", []),
     };
-    if attribute.is(model::Fact::Key) {
+    if attribute.handling.identifies {
         chain = chain.method("identifies", []);
     }
-    if attribute.is(model::Fact::MaybeReturned) {
+    if attribute.handling.maybe_returned {
         chain = chain.method("maybe_returned", []);
     }
-    if attribute.is(model::Fact::AcceptsSimilar) {
+    if attribute.handling.strictness == model::Strictness::Similar {
         chain = chain.method("accepts_similar", []);
     }
-    if attribute.is(model::Fact::KeptByOmission) {
+    if attribute.handling.kept_by == Some(model::KeptBy::Omission) {
         chain = chain.method("kept_by_omission", []);
     }
-    if attribute.is(model::Fact::KeptByMask) {
+    if attribute.handling.kept_by == Some(model::KeptBy::Mask) {
         chain = chain.method("kept_by_mask", []);
     }
-    if attribute.is(model::Fact::SurvivesRenames) {
+    if attribute.handling.survives_renames {
         chain = chain.method("survives_renames", []);
     }
-    if attribute.is(model::Fact::KeepsImported) {
+    if attribute.handling.keeps_imported {
         chain = chain.method("keeps_imported", []);
     }
-    if attribute.is(model::Fact::SentBack) {
+    if attribute.handling.sent_back {
         chain = chain.method("sent_back", []);
     }
     if attribute.replaces {
@@ -232,8 +232,7 @@ fn scalar(of: model::Scalar) -> &'static str {
 /// `None` if the attribute's type implies its equality.
 fn equality(attribute: &model::Attribute) -> Option<Expression> {
     match &attribute.equality {
-        model::Equality::Exact => attribute
-            .is(model::Fact::StrictlyEqual)
+        model::Equality::Exact => (attribute.handling.strictness == model::Strictness::Exact)
             .then(|| atom("Equality::Exact")),
         model::Equality::Json if attribute.kind == model::Kind::Json => None,
         model::Equality::Json => Some(atom("Equality::Json")),

@@ -2,6 +2,7 @@
 
 use super::AttributeMapping;
 use crate::mapping::read::Reader;
+use crate::model::KeptBy;
 use crate::source::{Position, Tree};
 
 impl Reader<'_> {
@@ -25,8 +26,11 @@ impl Reader<'_> {
 
 impl AttributeMapping {
     /// `kept_by`: how a request that replaces the attribute keeps the secrets in it, `omission` or `mask`.
-    pub fn kept_by(&self) -> Option<&str> {
+    pub fn kept_by(&self) -> Option<KeptBy> {
         let (_, value) = self.written.iter().find(|(key, _)| **key == *"kept_by")?;
-        value.as_str()
+        Some(match value.as_str()? {
+            "mask" => KeptBy::Mask,
+            _ => KeptBy::Omission,
+        })
     }
 }

@@ -419,18 +419,9 @@ fn normalize_attributes(attributes: &mut AttributeMap) {
 
 /// Keeps the reasons that the generated code depends on.
 fn keep_facts(reasons: &mut Vec<Reason>) {
-    const FACTS: [Fact; 13] = [
+    const FACTS: [Fact; 4] = [
         Fact::Expression,
-        Fact::SentBack,
         Fact::ResetByFollowUp,
-        Fact::Key,
-        Fact::MaybeReturned,
-        Fact::SurvivesRenames,
-        Fact::KeepsImported,
-        Fact::StrictlyEqual,
-        Fact::AcceptsSimilar,
-        Fact::KeptByOmission,
-        Fact::KeptByMask,
         Fact::ReadAs,
         Fact::SentAs,
     ];

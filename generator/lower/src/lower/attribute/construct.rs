@@ -1,10 +1,10 @@
 //! Constructs the attributes that have no body property: constants, path parameters and lookup arguments.
 
 use crate::lower::schema::description;
-use crate::model::Fact;
 use crate::model::{
     Attribute, Equality, Kind, Literal, PlanRule, Presence, Reason, Returned, Sent,
 };
+use crate::model::{Fact, Handling};
 use crate::{naming, openapi};
 
 /// A constant: an attribute with one value, which is not in the Terraform schema.
@@ -68,6 +68,7 @@ pub fn argument(attribute: &Attribute) -> Attribute {
         default: None,
         validators: Vec::new(),
         example: None,
+        handling: Handling::default(),
         reasons: attribute
             .reasons
             .iter()

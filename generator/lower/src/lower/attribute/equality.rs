@@ -7,7 +7,9 @@ use crate::infer;
 use crate::lower::field::per_body::Shapes;
 use crate::lower::schema::formats::Meaning;
 use crate::mapping::{Collection, Collections};
-use crate::model::{Attribute, Attributes, Equality, Fact, Kind, Presence, Reason};
+use crate::model::{
+    Attribute, Attributes, Equality, Fact, Kind, Presence, Reason, Strictness, Topic,
+};
 use crate::openapi::{LIST_KEY, Schema, Shape};
 use crate::source::Tree;
 use tfsdk_conventions::id;
@@ -135,7 +137,7 @@ pub fn equality(
 pub fn of_regex(schema: &Schema, kind: &Kind) -> Option<Reason> {
     let because = "it is a regular expression, in which letter case and spaces matter";
     (schema.format == "regex" && *kind == Kind::String)
-        .then(|| Fact::StrictlyEqual.because(because))
+        .then(|| infer::reason("equality.exact", because))
 }
 
 /// Applies the mapping's `equal`.
@@ -143,17 +145,21 @@ pub fn set(attribute: &mut Attribute, equality: &Equality) {
     attribute.equality = equality.clone();
     if *equality == Equality::Exact {
         let because = "no respelling by the server counts as the same value";
-        attribute.reasons.push(Fact::StrictlyEqual.because(because));
+        attribute.handling.strictness = Strictness::Exact;
+        attribute
+            .reasons
+            .push(infer::reason("equality.exact", because));
     }
 }
 
 /// Applies `equal: similar`. It leaves the equality that a `format` implies unchanged.
 pub fn accept_similar(attribute: &mut Attribute) {
-    attribute.reasons.retain(|one| !one.is(Fact::StrictlyEqual));
+    attribute.handling.strictness = Strictness::Similar;
+    Topic::retract(&[Topic::EQUALITY], &mut attribute.reasons);
     let because = "a similar value that a write returns counts as the same";
     attribute
         .reasons
-        .push(Fact::AcceptsSimilar.because(because));
+        .push(infer::reason("equality.similar", because));
 }
 
 /// The equality of a value that requests send as any JSON, and responses return as a string.

@@ -13,7 +13,7 @@ use crate::lower::field::usage::Usage;
 use crate::lower::field::{Field, compatibility, conventions};
 use crate::lower::schema::{description, formats, minimal_example, validators, values};
 use crate::mapping::ServerDefaults;
-use crate::model::{Attribute, Fact, Kind, Literal, Presence};
+use crate::model::{Attribute, Fact, Kind, Literal, Presence, Strictness};
 use crate::openapi::{Api, Schema};
 use std::rc::Rc;
 use tfsdk_conventions::PropertyPath;
@@ -93,6 +93,8 @@ pub fn lower(
     }
     if !field.reasons.is_empty() {
         attribute.reasons.extend_from_slice(&field.reasons);
+        attribute.handling.sent_back = Fact::SentBack.is_among(&field.reasons);
+        attribute.handling.maybe_returned = Fact::MaybeReturned.is_among(&field.reasons);
     }
     if has_borrowed_description(api, scope, &attribute) {
         let because = "its description is that of the schema that it refers to";
@@ -219,6 +221,7 @@ impl TypedField<'_> {
             .why_json
             .map(|because| Fact::Json.because(because.text()));
         let why_strict = equality::of_regex(&inner, single).filter(|_| configured);
+        let is_strict = why_strict.is_some();
         let reasons = why_json
             .into_iter()
             .chain(why_equal)
@@ -235,6 +238,9 @@ impl TypedField<'_> {
             deprecated: description::deprecation(schema.deprecated),
             ..decided.attribute(self.wire, self.kind, reasons)
         };
+        if is_strict {
+            attribute.handling.strictness = Strictness::Exact;
+        }
         server_default::describe(api, &mut attribute, schema);
         attribute
     }

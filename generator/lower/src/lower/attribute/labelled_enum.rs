@@ -51,10 +51,10 @@ pub fn reset(api: &Api, field: &Field, parent: &Shapes, name: &str, attribute: &
     if reset == Reset::Empty {
         attribute.presence = Presence::Optional;
         attribute.plan = PlanRule::AsConfigured;
-        Topic::retract(&[Topic::PRESENCE], &mut attribute.reasons);
+        attribute.redecide(&[Topic::PRESENCE]);
     }
     attribute.reset = Some(reset);
-    Topic::retract(&[Topic::REMOVAL], &mut attribute.reasons);
+    attribute.redecide(&[Topic::REMOVAL]);
     let because = format!(
         "it is a choice with a label, so removing it resets it; `{name}: {{default: server}}` keeps the value"
     );

@@ -14,7 +14,8 @@ use super::scope::Scope;
 use crate::lower::field::per_body::Shapes;
 use crate::lower::schema::description;
 use crate::model::{
-    Attribute, AttributeMap, Fact, Kind, Literal, PlanRule, Presence, Returned, Sent, Validator,
+    Attribute, AttributeMap, Fact, Handling, Kind, Literal, PlanRule, Presence, Returned, Sent,
+    Validator,
 };
 use crate::openapi::{Api, Schema, Shape};
 
@@ -60,5 +61,6 @@ fn make_argument(constant: &mut Attribute, schema: &Schema, is_read: bool) {
     (constant.presence, constant.plan) = (Presence::OptionalComputed, PlanRule::KeepsPriorValue);
     constant.description = description::clean(&schema.description);
     let because = "requests require it, and its only allowed value is its default";
+    constant.handling = Handling::default();
     constant.reasons = vec![Fact::OnlyValue.because(because)].into();
 }

@@ -6,7 +6,7 @@ use super::extensions;
 use crate::infer::keywords::choice;
 use crate::lower::field::per_body::Shapes;
 use crate::model::{
-    Attribute, AttributeMap, Kind, Literal, PlanRule, Presence, Returned, Sent, Validator,
+    Attribute, AttributeMap, Handling, Kind, Literal, PlanRule, Presence, Returned, Sent, Validator,
 };
 
 /// Adds the arguments to an object with these `shapes`, and to its variants.
@@ -57,6 +57,7 @@ fn expose_constants(
             },
             replaces: is_fixed(&constant.wire),
             validators: vec![Validator::OneOf(vec![value.clone()])],
+            handling: Handling::default(),
             reasons: vec![extensions::speakeasy_reason()].into(),
             ..constant.clone()
         };

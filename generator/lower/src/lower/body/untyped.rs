@@ -55,6 +55,7 @@ pub fn mark(attributes: &mut AttributeMap) {
     });
     for attribute in arguments {
         let because = "the read's response is not described, so it may or may not have it";
+        attribute.handling.maybe_returned = true;
         attribute.reasons.push(Fact::MaybeReturned.because(because));
     }
 }

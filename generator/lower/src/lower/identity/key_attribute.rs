@@ -78,7 +78,7 @@ pub fn leave_to_server(attribute: &mut Attribute) {
     attribute.clear = Clear::ByBody;
     attribute.validators.clear();
     let topics = [Topic::PRESENCE, Topic::SENT, Topic::REMOVAL, Topic::REPLACE];
-    Topic::retract(&topics, &mut attribute.reasons);
+    attribute.redecide(&topics);
     let because = "the server assigns it, and requests only repeat it";
     (attribute.reasons).push(Fact::ServerAssignedId.because(because));
 }

@@ -148,6 +148,7 @@ fn identify(attribute: &mut Attribute, is_own: bool) {
         (attribute.presence, attribute.plan) = (Presence::Required, PlanRule::AsConfigured);
     }
     mapped_id::identify(attribute);
+    attribute.handling.identifies = true;
     attribute
         .reasons
         .push(Fact::Key.because("the mapping addresses the object by it"));

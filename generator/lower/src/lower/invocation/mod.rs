@@ -190,7 +190,7 @@ fn path_attribute(
 fn drop_lifecycle(attributes: &mut AttributeMap) {
     let later = [Topic::PLAN, Topic::REPLACE, Topic::SENT];
     for attribute in attributes.values_mut() {
-        Topic::retract(&later, &mut attribute.reasons);
+        attribute.redecide(&later);
         if attribute.sent == Sent::OnCreate {
             attribute.sent = Sent::Always;
         }

@@ -74,10 +74,7 @@ fn search_by(key: &str, resource: &mut Resource) {
     attribute.default = None;
     attribute.reset = None;
     attribute.replaces = true;
-    Topic::retract(
-        &[Topic::PRESENCE, Topic::PLAN, Topic::REMOVAL],
-        &mut attribute.reasons,
-    );
+    attribute.redecide(&[Topic::PRESENCE, Topic::PLAN, Topic::REMOVAL]);
     let because = "it tells the object from the others in its list";
     attribute
         .reasons

@@ -72,7 +72,7 @@ pub fn settle(subject: Subject<'_>, resource: &mut Resource, sink: &mut Sink) {
             entry.replace == Some(false) && update.sends_object() && !left_out.contains(&address);
         if (is_stated || is_in_template) && attribute.sent == Sent::OnCreate {
             attribute.sent = Sent::Always;
-            Topic::retract(&[Topic::SENT, Topic::REPLACE], &mut attribute.reasons);
+            attribute.redecide(&[Topic::SENT, Topic::REPLACE]);
             make_members_updatable(attribute);
         }
     }
@@ -143,7 +143,7 @@ fn make_members_updatable(attribute: &mut Attribute) {
     {
         if member.sent == Sent::OnCreate {
             member.sent = Sent::Always;
-            Topic::retract(&[Topic::SENT, Topic::REPLACE], &mut member.reasons);
+            member.redecide(&[Topic::SENT, Topic::REPLACE]);
         }
         member.replaces &= decided::by_mention(member, Aspect::Replacement);
         make_members_updatable(member);

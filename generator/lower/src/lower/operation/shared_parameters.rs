@@ -71,10 +71,7 @@ pub fn require(attribute: &mut Attribute) {
         attribute.presence = Presence::Required;
         attribute.plan = PlanRule::AsConfigured;
         attribute.default = None;
-        Topic::retract(
-            &[Topic::PRESENCE, Topic::PLAN, Topic::REMOVAL],
-            &mut attribute.reasons,
-        );
+        attribute.redecide(&[Topic::PRESENCE, Topic::PLAN, Topic::REMOVAL]);
     }
 }
 

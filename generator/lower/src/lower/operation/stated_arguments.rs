@@ -74,7 +74,7 @@ fn make_configurable(
         attribute.presence == Presence::Computed
             && attribute.kind.object().is_none()
             && !attribute.is(Fact::FillsId)
-            && !attribute.is(Fact::Key)
+            && !attribute.handling.identifies
             && !id::PLAIN.contains(&name)
     };
     let Some(attribute) = attributes.get_mut(name).filter(is_result) else {
@@ -84,7 +84,7 @@ fn make_configurable(
     // Configurations without it stay valid, since a server may not insist on a required parameter.
     (attribute.presence, attribute.plan) = (Presence::OptionalComputed, PlanRule::KeepsPriorValue);
     (attribute.sent, attribute.replaces) = (Sent::Never, true);
-    Topic::retract(&[Topic::PRESENCE, Topic::PLAN], &mut attribute.reasons);
+    attribute.redecide(&[Topic::PRESENCE, Topic::PLAN]);
     attribute.reasons.extend(sent.reasons.last().cloned());
     if sent.presence == Presence::Required {
         let because = format!("`{}` requires it", create.call());

@@ -13,7 +13,7 @@ use crate::lower::decided;
 use crate::lower::reference::lookup::unmatched;
 use crate::lower::schema::relations;
 use crate::mapping::{AttributeMapping, Container, Order, ResourceMapping, Typed};
-use crate::model::{Attribute, AttributeMap, Equality, Fact, Kind, Presence, Sent};
+use crate::model::{Attribute, AttributeMap, Equality, Fact, KeptBy, Kind, Presence, Sent};
 use crate::source::Position;
 use std::rc::Rc;
 use tfsdk_conventions::suggestion::Suggestion;
@@ -194,13 +194,17 @@ fn change(
         equality::accept_similar(attribute);
     }
     if let Some(way) = entry.kept_by() {
-        let fact = match way {
-            "mask" => {
-                Fact::KeptByMask.because("the server keeps the secret when it gets the mask back")
-            }
-            _ => Fact::KeptByOmission.because("the server keeps a secret that a request omits"),
-        };
-        attribute.reasons.push(fact);
+        attribute.handling.kept_by = Some(way);
+        attribute.reasons.push(match way {
+            KeptBy::Mask => infer::reason(
+                "sent.kept_by_mask",
+                "the server keeps the secret when it gets the mask back",
+            ),
+            KeptBy::Omission => infer::reason(
+                "sent.kept_by_omission",
+                "the server keeps a secret that a request omits",
+            ),
+        });
     }
     match &entry.order {
         // A map has no order to begin with.

@@ -68,7 +68,7 @@ pub fn apply(
         Some(_)
             if key == "to"
                 && attribute.presence == Presence::Computed
-                && !attribute.is(Fact::Key)
+                && !attribute.handling.identifies
                 && !attribute.is(Fact::FillsId) =>
         {
             Err((key, "no request has it"))
@@ -161,7 +161,7 @@ fn omitted_default(attribute: &Attribute, entry: &AttributeMapping) -> Option<Wi
         return None;
     };
     let is_first = |check: &Validator| matches!(check, Validator::OneOf(values) if values.first() == Some(default));
-    let is_certain = attribute.returned == Returned::Always && !attribute.is(Fact::MaybeReturned);
+    let is_certain = attribute.returned == Returned::Always && !attribute.handling.maybe_returned;
     (is_certain && attribute.validators.iter().any(is_first))
         .then(|| WireForm::Values(vec![(default.as_str().into(), Value::Null)]))
 }

@@ -199,7 +199,7 @@ pub fn make_argument(attribute: &mut Attribute, source: &str) {
         attribute.replaces = true;
         // Responses may have the id for a configured slug, which would then replace the object.
         attribute.returned = Returned::Never;
-        Topic::retract(&[Topic::PRESENCE, Topic::PLAN], &mut attribute.reasons);
+        attribute.redecide(&[Topic::PRESENCE, Topic::PLAN]);
     }
     let undo =
         Suggestion::at(["provider", "parameters", source]).set("in", Value::List(Vec::new()));

@@ -284,7 +284,7 @@ fn replace_by_query_scope(resource: &mut Resource) {
             return has_default && attribute.is(Fact::OptionalDefault) && (in_read || in_update);
         }
         // An update addresses the object by its former key, and so can rename it.
-        let is_key = attribute.is(Fact::Key) || is_in_identity(operations, name);
+        let is_key = attribute.handling.identifies || is_in_identity(operations, name);
         let is_scope = has_default || in_read && resource.import.contains(name);
         in_update && is_scope && !is_key && attribute.presence != Presence::Computed
     };

@@ -171,9 +171,10 @@ fn mark(attributes: &mut AttributeMap, address: &[String]) {
     };
     if let Some(members) = attribute.kind.object_mut() {
         mark(members, rest);
-    } else if !attribute.is(Fact::SentBack) {
+    } else if !attribute.handling.sent_back {
         let because =
             "an update sends the other properties of each reference as the server has them";
+        attribute.handling.sent_back = true;
         attribute.reasons.push(Fact::SentBack.because(because));
     }
 }
@@ -194,7 +195,7 @@ fn add_members<'a>(attributes: &'a AttributeMap, outer: &[&'a str], members: &mu
 
 /// Whether updates have a value for it.
 fn is_in_updates(attribute: &Attribute) -> bool {
-    is_sent(attribute) || attribute.is(Fact::SentBack) || attribute.is(Fact::Echoed)
+    is_sent(attribute) || attribute.handling.sent_back || attribute.is(Fact::Echoed)
 }
 
 /// The properties from the reference at the pointer `place` to its key, if `attribute` has only that key.
@@ -305,7 +306,7 @@ impl Search<'_> {
 
     fn member(&mut self, Member { attribute, address }: &Member<'_>, place: &Place) {
         if !is_sent(attribute) {
-            if attribute.is(Fact::SentBack) {
+            if attribute.handling.sent_back {
                 self.inside_unoffered(place.clone(), 0);
             }
         } else if let Some(members) = attribute.kind.object() {

@@ -20,11 +20,10 @@ use crate::model::{
 use tfsdk_conventions::fold;
 
 /// The facts of an attribute that identifies an object, its parent or an element of a list.
-const KEYS: [Fact; 6] = [
+const KEYS: [Fact; 5] = [
     Fact::PathParameter,
     Fact::FillsId,
     Fact::FillsParent,
-    Fact::Key,
     Fact::ElementKey,
     Fact::OptionalScope,
 ];
@@ -204,7 +203,8 @@ impl<'a> Hider<'a> {
         in_resource: Option<&Attribute>,
     ) -> Option<Reason> {
         let attribute = place.attribute;
-        let is_key = KEYS.iter().any(|fact| attribute.is(*fact))
+        let is_key = attribute.handling.identifies
+            || KEYS.iter().any(|fact| attribute.is(*fact))
             || self.keys.iter().any(|key| is_within(key, address));
         if is_key || !is_open(attribute) || attribute.is(Fact::DismissedSecret) {
             return None;

@@ -10,21 +10,15 @@ use serde_json::Value as Json;
 const FLAGS: &[Fact] = &[
     Fact::Key,
     Fact::OptionalDefault,
-    Fact::SentBack,
     Fact::ReplacesElement,
     Fact::ElementKey,
-    Fact::StrictlyEqual,
-    Fact::AcceptsSimilar,
-    Fact::KeptByOmission,
-    Fact::KeptByMask,
-    Fact::SurvivesRenames,
-    Fact::KeepsImported,
-    Fact::MaybeReturned,
 ];
 
 /// They steer lowering, pages or tests. Whatever they mean for the provider shows in other values of the model.
 const WITHOUT_EFFECT: &[Fact] = &[
     Fact::Needed,
+    Fact::SentBack,
+    Fact::MaybeReturned,
     Fact::Polled,
     Fact::ReadOnlyProperties,
     Fact::NeededByVariant,

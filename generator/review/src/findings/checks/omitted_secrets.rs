@@ -2,7 +2,7 @@
 
 use crate::audit::subject::{Member, Subject};
 use crate::audit::{Finding, Kind, Repair};
-use crate::model::{Body, Fact, Presence, Returned, Sent};
+use crate::model::{Body, Presence, Returned, Sent};
 use gen_input::mapping::keys::AttributeKey;
 
 pub fn check(subject: &Subject<'_>) -> Vec<Finding> {
@@ -21,9 +21,7 @@ fn is_undecided_secret(member: &Member<'_>) -> bool {
     let is_in_updates = member
         .chain()
         .all(|one| one.presence.is_argument() && matches!(one.sent, Sent::Always | Sent::OnUpdate));
-    let is_decided = member
-        .chain()
-        .any(|one| one.is(Fact::KeptByOmission) || one.is(Fact::KeptByMask));
+    let is_decided = member.chain().any(|one| one.handling.kept_by.is_some());
     is_secret && is_in_updates && !is_decided && !member.outer.iter().any(|one| one.sensitive)
 }
 

@@ -423,9 +423,10 @@ pub fn keep_as_mapped(attribute: &mut Attribute) {
     keep_prior(attribute);
     if may_be_computed(attribute.presence) && attribute.kind == Kind::String {
         let because = "it stays even if it resembles a name that changes";
+        attribute.handling.survives_renames = true;
         attribute
             .reasons
-            .push(Fact::SurvivesRenames.because(because));
+            .push(infer::reason("plan.survives_renames", because));
     }
 }
 #[cfg(test)]

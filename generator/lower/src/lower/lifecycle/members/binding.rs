@@ -478,7 +478,7 @@ impl Binder<'_, '_> {
                             (Presence::OptionalComputed, PlanRule::KeepsPriorValue);
                     }
                     member.replaces = false;
-                    Topic::retract(&[Topic::REPLACE, Topic::SENT], &mut member.reasons);
+                    member.redecide(&[Topic::REPLACE, Topic::SENT]);
                 }
                 _ => keep_prior(member),
             }

@@ -149,6 +149,7 @@ impl FollowUps<'_> {
         }
         if is_updated {
             let because = "an update with a full body sends the elements as the server has them";
+            list.handling.sent_back = true;
             list.reasons.push(Fact::SentBack.because(because));
         }
     }
@@ -248,7 +249,7 @@ pub(super) fn require(member: &mut Attribute) {
     }
     if member.presence != Presence::Required {
         let topics = [Topic::PRESENCE, Topic::PLAN, Topic::REMOVAL];
-        Topic::retract(&topics, &mut member.reasons);
+        member.redecide(&topics);
         let because = "the request that adds an element needs it";
         member
             .reasons
@@ -262,7 +263,7 @@ pub(super) fn require(member: &mut Attribute) {
 pub(super) fn keep_prior(member: &mut Attribute) {
     if member.presence == Presence::Computed && member.plan != PlanRule::KeepsPriorValue {
         member.plan = PlanRule::KeepsPriorValue;
-        Topic::retract(&[Topic::PLAN], &mut member.reasons);
+        member.redecide(&[Topic::PLAN]);
         let because = "the server sets it once, when it adds the element";
         member.reasons.push(infer::reason("plan.members", because));
     }

@@ -129,7 +129,7 @@ fn update_as_stated(entry: &ResourceMapping, list: &str, members: &mut Attribute
             .and_then(|(_, member)| members.find_mut(member));
         if let Some(member) = member.filter(|one| one.sent == Sent::OnCreate) {
             member.sent = Sent::Always;
-            Topic::retract(&[Topic::SENT, Topic::REPLACE], &mut member.reasons);
+            member.redecide(&[Topic::SENT, Topic::REPLACE]);
         }
     }
 }
@@ -141,7 +141,7 @@ fn replace_only_element(members: &mut AttributeMap) {
             if member.sent != Sent::Never {
                 member.sent = Sent::OnCreate;
             }
-            Topic::retract(&[Topic::REPLACE], &mut member.reasons);
+            member.redecide(&[Topic::REPLACE]);
             if !member.is(Fact::ElementKey) {
                 let because =
                     "no request changes it, so a change removes the element and adds it again";

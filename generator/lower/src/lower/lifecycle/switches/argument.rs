@@ -55,8 +55,9 @@ pub(super) fn make(api: &Api, shapes: &Shapes, address: &str, resource: &mut Res
     };
     attribute.replaces |= !is_updated && !is_in_update;
     attribute.reasons.extend(reasons);
-    if is_updated && is_in_update && !attribute.is(Fact::SentBack) {
+    if is_updated && is_in_update && !attribute.handling.sent_back {
         let because = "the update's body has it too, as the server has it";
+        attribute.handling.sent_back = true;
         attribute.reasons.push(Fact::SentBack.because(because));
     }
     if !takes_any {
@@ -108,12 +109,12 @@ fn make_configurable(attribute: &mut Attribute, is_removable: bool, leaves_updat
         Sent::Always | Sent::OnCreate => Sent::OnCreate,
         Sent::OnUpdate | Sent::Never => Sent::Never,
     };
-    Topic::retract(&[Topic::SENT, Topic::REPLACE], &mut attribute.reasons);
+    attribute.redecide(&[Topic::SENT, Topic::REPLACE]);
     let is_needed = attribute.presence == Presence::Required || attribute.default.is_some();
     if attribute.sent == Sent::OnCreate && is_needed {
         return;
     }
-    Topic::retract(&[Topic::PRESENCE, Topic::REMOVAL], &mut attribute.reasons);
+    attribute.redecide(&[Topic::PRESENCE, Topic::REMOVAL]);
     (attribute.default, attribute.reset, attribute.clear) = (None, None, Clear::ByBody);
     if !attribute.is_readable() {
         (attribute.presence, attribute.plan) = (Presence::Optional, PlanRule::AsConfigured);

@@ -9,7 +9,7 @@ use crate::lower::lifecycle::soft_delete;
 use crate::lower::overrides::renaming;
 use crate::lower::reference::lookup::unmatched;
 use crate::mapping::{Placed, ResourceMapping};
-use crate::model::{Attribute, Fact, Kind, Resource, Sent, Switched, Then};
+use crate::model::{Attribute, Kind, Resource, Sent, Switched, Then};
 use crate::openapi::{Api, Schema};
 use tfsdk_conventions::suggestion::{Suggestion, Value};
 
@@ -147,7 +147,7 @@ impl<'a> Statement<'a> {
 
     fn can_be_set(&self) -> bool {
         let is_create_only =
-            self.attribute.sent == Sent::OnCreate && !self.attribute.is(Fact::SentBack);
+            self.attribute.sent == Sent::OnCreate && !self.attribute.handling.sent_back;
         let mut switches = self.resource.switches_at(&self.address).into_iter();
         is_create_only || switches.any(|(_, effect)| effect != Switched::Null)
     }

@@ -38,11 +38,11 @@ pub fn explained(mut merged: Attribute, inferred: &Attribute, is_renamed: bool) 
     }
     if !has_same_presence(&merged, inferred) {
         locked_decisions.push("presence");
-        Topic::retract(&[Topic::PRESENCE, Topic::REMOVAL], &mut merged.reasons);
+        merged.redecide(&[Topic::PRESENCE, Topic::REMOVAL]);
     }
     if merged.replaces != inferred.replaces {
         locked_decisions.push("update in place");
-        Topic::retract(&[Topic::REPLACE], &mut merged.reasons);
+        merged.redecide(&[Topic::REPLACE]);
     }
     if merged.sensitive != inferred.sensitive {
         locked_decisions.push("sensitivity");

@@ -108,7 +108,7 @@ fn add_constant(
 fn make_required(attribute: &mut Attribute) {
     attribute.presence = Presence::Required;
     (attribute.plan, attribute.reset) = (PlanRule::AsConfigured, None);
-    Topic::retract(&[Topic::PRESENCE, Topic::REMOVAL], &mut attribute.reasons);
+    attribute.redecide(&[Topic::PRESENCE, Topic::REMOVAL]);
     attribute.reasons.retain(|reason| !reason.is(Fact::Kept));
     attribute
         .reasons

@@ -110,7 +110,7 @@ fn keep_facts_of_creation(noun: &str, attributes: &mut AttributeMap) {
                 || server_words::describes_creation(&attribute.description, noun))
         {
             attribute.plan = PlanRule::KeepsPriorValue;
-            Topic::retract(&[Topic::PLAN], &mut attribute.reasons);
+            attribute.redecide(&[Topic::PLAN]);
             let because = format!(
                 "it records the creation; `{name}: {{volatile: true}}` lets updates change it"
             );

@@ -147,6 +147,7 @@ impl Addressing<'_> {
                 attribute
                     .reasons
                     .retain(|one| !one.is(Fact::FillsId) && !one.is(Fact::FillsParent));
+                attribute.handling.identifies = true;
                 attribute.reasons.push(Fact::Key.because(&because));
             }
             resource.reasons.push(Fact::Key.because(because));

@@ -113,7 +113,7 @@ fn leave_to_children(attribute: &mut Attribute, child: &str) {
     if attribute.reset == Some(Reset::Empty) {
         attribute.reset = Some(Reset::Server);
     }
-    Topic::retract(&[Topic::PRESENCE, Topic::PLAN], &mut attribute.reasons);
+    attribute.redecide(&[Topic::PRESENCE, Topic::PLAN]);
     let because = format!(
         "`{child}` manages its elements, so an update leaves it alone unless it is configured"
     );

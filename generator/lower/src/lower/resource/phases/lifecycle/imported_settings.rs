@@ -7,8 +7,8 @@ use crate::lower::decided::{self, Aspect};
 use crate::lower::operation::crud::Crud;
 use crate::mapping::ServerDefaults;
 use crate::model::{
-    Attribute, AttributeMap, Clear, Fact, Kind, PlanRule, Presence, Reset, Resource, Returned,
-    Sent, Topic,
+    Attribute, AttributeMap, Clear, Kind, PlanRule, Presence, Reset, Resource, Returned, Sent,
+    Topic,
 };
 
 pub fn keep(subject: Subject<'_>, crud: &Crud<'_>, resource: &mut Resource) {
@@ -38,7 +38,10 @@ fn keep_members(attributes: &mut AttributeMap, prefix: &str, is_partial: bool) {
             make_computed(attribute, &address, is_partial);
         } else if has_default(attribute) {
             let because = "after an import, the value that the setting has counts as its default";
-            attribute.reasons.push(Fact::KeepsImported.because(because));
+            attribute.handling.keeps_imported = true;
+            attribute
+                .reasons
+                .push(infer::reason("removal.keeps_imported", because));
         }
         if let Kind::Object(members) = &mut attribute.kind {
             keep_members(members, &format!("{address}."), is_partial);
@@ -82,7 +85,7 @@ fn make_computed(attribute: &mut Attribute, address: &str, is_partial: bool) {
         }
     }
     attribute.reset.get_or_insert(Reset::Server);
-    Topic::retract(&[Topic::PRESENCE, Topic::REMOVAL], &mut attribute.reasons);
+    attribute.redecide(&[Topic::PRESENCE, Topic::REMOVAL]);
     let because = format!(
         "a setting that was never configured keeps its value; `{address}: {{optional: true}}` clears it"
     );

@@ -5,7 +5,7 @@ use crate::lower::attribute::scope::Updatable;
 use crate::lower::attribute::{extensions, object};
 use crate::lower::context::Subject;
 use crate::lower::field::per_body::Shapes;
-use crate::model::{Attribute, Body, Presence, Resource, Returned, Sent};
+use crate::model::{Attribute, Body, Handling, Presence, Resource, Returned, Sent};
 use crate::openapi::Operation;
 
 /// Adds the arguments, and makes the delete send its body from the state.
@@ -41,6 +41,7 @@ pub fn add(subject: Subject<'_>, delete: Option<&Operation>, resource: &mut Reso
             let argument = Attribute {
                 sent: Sent::Never,
                 returned: Returned::Never,
+                handling: Handling::default(),
                 reasons: vec![reason].into(),
                 ..argument.clone()
             };

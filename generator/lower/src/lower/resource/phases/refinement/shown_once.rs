@@ -277,7 +277,7 @@ fn keep_generated(shapes: &Shapes, found: &Found, attribute: &mut Attribute) {
         (attribute.presence, attribute.plan) =
             (Presence::OptionalComputed, PlanRule::KeepsPriorValue);
         attribute.reset = None;
-        Topic::retract(&[Topic::PRESENCE, Topic::REMOVAL], &mut attribute.reasons);
+        attribute.redecide(&[Topic::PRESENCE, Topic::REMOVAL]);
         let because = "unless it is configured, only the create response has it, so Terraform keeps that value";
         attribute
             .reasons

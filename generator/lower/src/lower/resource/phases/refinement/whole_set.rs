@@ -30,9 +30,10 @@ pub fn settle(
         attribute.kind = Kind::Set(element.clone());
     }
     let because = format!("it has the `{}` of each listed object", ids.key);
-    let reasons = &mut attribute.reasons;
-    Topic::retract(&[Topic::PRESENCE, Topic::REMOVAL], reasons);
-    reasons.push(infer::reason("field.whole_set", because));
+    attribute.redecide(&[Topic::PRESENCE, Topic::REMOVAL]);
+    attribute
+        .reasons
+        .push(infer::reason("field.whole_set", because));
 
     let mut call = read.clone();
     call.unwraps.clone_from(&ids.list);
