@@ -12,7 +12,7 @@
 //! | How are an object's attributes stored? | `attributes`, `attribute_map`, `share` |
 //! | Which type and values does an attribute have? | `kind`, `keyed_map`, `validator`, `refused`, `constraint` |
 //! | What does changing or removing it do? | `change`, `reset`, `handling` |
-//! | Where and how do bodies have it? | `wire`, `wire_form`, `expressions` |
+//! | Where and how do bodies have it? | `wire`, `wire_form`, `conversions`, `expressions`, `expression_key` |
 //! | What does a request consist of? | `operation`, `method`, `parameter`, `placeholders`, `paging` |
 //! | What is the key, and where does each placeholder get its value? | `origin`, `slot`, `distinct_parameters` |
 //! | How is an object created, updated and destroyed? | `identity`, `update`, `role`, `switch`, `precondition`, `writes`, `exact_writes`, `safeguards`, `destroy` |
@@ -31,12 +31,14 @@ mod change;
 mod confidence;
 mod connection;
 mod constraint;
+mod conversions;
 mod custom;
 mod data_source;
 mod destroy;
 mod distinct_parameters;
 mod element;
 mod exact_writes;
+mod expression_key;
 mod expressions;
 mod extensions;
 mod facts;
@@ -94,10 +96,12 @@ pub use change::Change;
 pub use confidence::{Candidate, Confidence, Doubt};
 pub use connection::Connection;
 pub use constraint::Constraint;
+pub use conversions::Conversions;
 pub use custom::Custom;
 pub use data_source::{DataSource, Lookup};
 pub use destroy::{Gone, OnDestroy, SoftDelete};
 pub use element::Element;
+pub use expression_key::{Converts, Direction, Expression, ExpressionKey};
 #[doc(hidden)]
 pub use expressions::Expressions;
 pub use extensions::{
@@ -281,6 +285,9 @@ pub struct Resource {
     pub schema_version: i64,
     #[serde(default, skip_serializing_if = "State::is_empty")]
     pub state: State,
+    /// Its own expressions, without those of its attributes.
+    #[serde(default, skip_serializing_if = "Expressions::is_empty")]
+    pub jq: Expressions,
     /// The hand-written hooks, sorted: `before_create`, `encode.size`.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub hooks: Vec<String>,
@@ -300,6 +307,9 @@ pub struct Attribute {
     /// JSON pointer to it in requests, where they have it elsewhere.
     #[serde(default, skip_serializing_if = "String::is_empty")]
     pub sent_at: String,
+    /// Boxed, because few attributes have any.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub conversions: Option<Box<Conversions>>,
     pub kind: Kind,
     pub presence: Presence,
     #[serde(default)]

@@ -71,8 +71,8 @@ const PRINTERS: [&str; 15] = [
 /// Methods of other types than `Reason`.
 const OTHER_NAMES: [&str; 3] = ["PAGINATION.names()", "block.names()", "relation.names()"];
 
-const FACTS_WITH_DATA: &str = "EntryDigests Expression ImportExample MappedByRule MappedEntry MappedReference Noun \
-    Paired PageText PathPattern ReadAs RefersTo RequestExample SentAs SplitVariant";
+const FACTS_WITH_DATA: &str = "EntryDigests ImportExample MappedByRule MappedEntry MappedReference Noun \
+    Paired PageText PathPattern RefersTo RequestExample SplitVariant";
 
 fn handles_data(name: &str, text: &str) -> bool {
     let code = OTHER_NAMES

@@ -80,9 +80,12 @@ fn a_rule_gives_a_form_to_each_attribute_that_it_fits() {
     let attributes = &model.resources["acme_widget"].attributes;
     assert_eq!(
         [
-            attributes["lit"].wire_forms(),
-            attributes["size"].wire_forms()
+            attributes["lit"].encodings(),
+            attributes["size"].encodings()
         ],
-        [[None, Some("number")], [None, None]]
+        [
+            [None, Some(generator::model::WireForm::Number)],
+            [None, None]
+        ]
     );
 }

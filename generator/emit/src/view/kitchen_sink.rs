@@ -10,7 +10,6 @@ mod waiting;
 
 pub use plain::{attribute, operation};
 
-use crate::model::data::{Converts, Direction, Expression};
 use crate::model::*;
 use alone::{actions, ephemeral};
 use paging::pages;
@@ -337,7 +336,8 @@ pub fn provider(text: &str) -> Provider {
             read_only: vec![format!("/{text}")],
         },
         refreshes_from_list: true,
-        reasons: vec![ Reason::of(Expression { key: Converts::Itself.key(Direction::FromResponse), source: text }), Reason {
+        jq: [("from".to_owned(), text.to_owned())].into(),
+        reasons: vec![ Reason {
             rule: "text".to_owned(),
             because: text.to_owned(),
         }],
@@ -397,6 +397,7 @@ pub fn provider(text: &str) -> Provider {
         }),
         hooks_of: "sink_pet".to_owned(),
         soft_delete: None,
+        jq: BTreeMap::new(),
         reasons: Vec::new(),
     };
     let many = || Lookup::Many("pets".to_owned());

@@ -5,7 +5,7 @@ use super::operation::error;
 use super::read::Reader;
 use super::{AttributeMapping, Placed, ResourceMapping, keys};
 use crate::diagnostic::{Code, Diagnostic, harmless, nearest};
-use crate::model::data::Direction;
+use crate::model::Direction;
 use crate::source::{Pointer, Position, Tree};
 use tfsdk_jq::Program;
 

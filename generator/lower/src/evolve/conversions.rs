@@ -2,15 +2,14 @@
 //!
 //! If such a value also changes its type, `gen` cannot know what a stored value becomes: `"a,b"` may be `["a", "b"]`.
 
-use crate::model::data::{Direction, Expression};
-use crate::model::{Attribute, Reason, Resource, WireForm};
+use crate::model::{Attribute, Direction, Expression, Resource, WireForm};
 use serde_json::Value;
 use std::collections::BTreeSet;
 
 /// Whether the expressions and hooks that can change any value of a response differ.
 pub(super) fn differ_for_object(old: &Resource, new: &Resource) -> bool {
     let [old, new] = [old, new].map(|resource| {
-        let expressions = Reason::all::<Expression<'_>>(&resource.reasons);
+        let expressions = Expression::all(&resource.jq);
         let of_responses = expressions.filter(|one| one.key.direction == Direction::FromResponse);
         let has_hook = resource.hooks.iter().any(|hook| hook == "after_read");
         (BTreeSet::from_iter(of_responses), has_hook)

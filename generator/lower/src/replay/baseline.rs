@@ -11,7 +11,7 @@ const RESOURCE_DEPTH: usize = 3;
 /// The depth of a field in `resources.NAME.attributes.NAME`.
 const ROOT_ATTRIBUTE_DEPTH: usize = 5;
 
-/// The facts that a comparison of two models needs at any depth, and in every kind of type.
+/// Up to format 4, only these reasons have the conversions, which a comparison of two models needs at any depth.
 const CONVERSIONS: [Fact; 3] = [Fact::Expression, Fact::ReadAs, Fact::SentAs];
 
 /// Reads the model at `path` like [`read`](super::read), but without descriptions, examples and explanations. `None` if

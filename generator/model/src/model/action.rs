@@ -1,6 +1,6 @@
 //! The model of Terraform actions and ephemeral resources, neither of which has state.
 
-use super::{Attributes, Operation, Poll, Reason, Wait};
+use super::{Attributes, Expressions, Operation, Poll, Reason, Wait};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 
@@ -28,6 +28,9 @@ pub struct Action {
     /// Response properties that are printed to the user.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub tells: Vec<String>,
+    /// The `error` of each request that has one.
+    #[serde(default, skip_serializing_if = "Expressions::is_empty")]
+    pub jq: Expressions,
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub reasons: Vec<Reason>,
 }
@@ -51,6 +54,9 @@ pub struct Ephemeral {
     pub close: Option<Operation>,
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub expires: Option<Expires>,
+    /// The `error` of each request that has one.
+    #[serde(default, skip_serializing_if = "Expressions::is_empty")]
+    pub jq: Expressions,
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub reasons: Vec<Reason>,
 }

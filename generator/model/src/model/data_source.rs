@@ -1,6 +1,6 @@
 //! The model of a data source.
 
-use super::{AttributeMap, Attributes, Operation, Reason, Search};
+use super::{AttributeMap, Attributes, Expressions, Operation, Reason, Search};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 
@@ -27,6 +27,9 @@ pub struct DataSource {
     /// The resource whose hooks also run for this data source; empty for none.
     #[serde(default, skip_serializing_if = "String::is_empty")]
     pub hooks_of: String,
+    /// Its own expressions, without those of its attributes.
+    #[serde(default, skip_serializing_if = "Expressions::is_empty")]
+    pub jq: Expressions,
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub reasons: Vec<Reason>,
 }

@@ -1,10 +1,10 @@
-//! The jq expressions of a type, which its reasons and those of its attributes store.
+//! The jq expressions of a type and of its attributes.
 //!
 //! The keys are those of the SDK's `Expressions`: `from`, `update.to`, `attributes.size.from`, `then.0.to`.
 
-use super::data::{Converts, Direction, Expression, ExpressionKey};
 use super::{
-    Action, Attribute, AttributeMap, DataSource, Ephemeral, Fact, Provider, Reason, Resource,
+    Action, AttributeMap, DataSource, Direction, Ephemeral, Expression, ExpressionKey, Fact,
+    Provider, Reason, Resource,
 };
 use std::collections::{BTreeMap, HashMap};
 
@@ -12,31 +12,37 @@ use std::collections::{BTreeMap, HashMap};
 #[doc(hidden)]
 pub type Expressions = BTreeMap<String, String>;
 
-impl Expression<'_> {
-    /// Adds it to `reasons`, in place of any with the same key.
-    pub fn replace_in(self, reasons: &mut Vec<Reason>) {
-        reasons.retain(|one| {
-            one.get()
-                .is_none_or(|other: Expression<'_>| other.key != self.key)
-        });
-        reasons.push(Reason::of(self));
+impl<'a> Expression<'a> {
+    /// Those of `expressions` whose keys are valid.
+    pub fn all(expressions: &'a Expressions) -> impl Iterator<Item = Self> {
+        expressions.iter().filter_map(|(key, source)| {
+            let key = ExpressionKey::parse(key)?;
+            Some(Self { key, source })
+        })
     }
-}
 
-#[doc(hidden)]
-impl Attribute {
-    /// The source of its expression `from` or `to`.
-    pub fn expression(&self, direction: Direction) -> Option<&str> {
-        let key = Converts::Itself.key(direction);
-        let mut all = Reason::all::<Expression<'_>>(&self.reasons);
-        Some(all.rfind(|one| one.key == key)?.source)
+    /// Adds it to a type, in place of any with the same key.
+    pub fn add_to(self, expressions: &mut Expressions, reasons: &mut Vec<Reason>) {
+        if let Some(source) = expressions.insert(self.key.to_string(), self.source.to_owned()) {
+            let replaced = Expression {
+                key: self.key,
+                source: &source,
+            }
+            .reason();
+            reasons.retain(|one| *one != replaced);
+        }
+        reasons.push(self.reason());
+    }
+
+    pub fn reason(self) -> Reason {
+        Fact::Expression.because(format!("{}: {}", self.key, self.source))
     }
 }
 
 #[doc(hidden)]
 impl Resource {
     pub fn expressions(&self) -> Expressions {
-        Finder::default().of_type(&self.reasons, &self.attributes)
+        Finder::default().of_type(&self.jq, &self.attributes)
     }
 }
 
@@ -50,14 +56,14 @@ impl DataSource {
 #[doc(hidden)]
 impl Action {
     pub fn expressions(&self) -> Expressions {
-        stored(&self.reasons, "").collect()
+        self.jq.clone()
     }
 }
 
 #[doc(hidden)]
 impl Ephemeral {
     pub fn expressions(&self) -> Expressions {
-        stored(&self.reasons, "").collect()
+        self.jq.clone()
     }
 }
 
@@ -69,7 +75,7 @@ impl Provider {
         for (name, resource) in &self.resources {
             all.insert(
                 name.clone(),
-                finder.of_type(&resource.reasons, &resource.attributes),
+                finder.of_type(&resource.jq, &resource.attributes),
             );
         }
         for (name, source) in &self.data_sources {
@@ -99,15 +105,15 @@ impl Provider {
 struct Finder(HashMap<*const AttributeMap, Expressions>);
 
 impl Finder {
-    fn of_type(&mut self, reasons: &[Reason], attributes: &AttributeMap) -> Expressions {
+    fn of_type(&mut self, own: &Expressions, attributes: &AttributeMap) -> Expressions {
         let nested = self.of_object(attributes).into_iter();
         let nested = nested.map(|(key, source)| (format!("attributes.{key}"), source));
-        stored(reasons, "").chain(nested).collect()
+        own.clone().into_iter().chain(nested).collect()
     }
 
     /// A data source may share the attributes of a resource, but sends none of them.
     fn of_data_source(&mut self, source: &DataSource) -> Expressions {
-        let mut all = self.of_type(&source.reasons, &source.attributes);
+        let mut all = self.of_type(&source.jq, &source.attributes);
         all.retain(|key, _| !ExpressionKey::parse(key).is_some_and(converts_argument));
         all
     }
@@ -119,8 +125,10 @@ impl Finder {
         }
         let mut all = Expressions::new();
         for (name, attribute) in attributes.iter() {
-            if attribute.is(Fact::Expression) {
-                all.extend(stored(&attribute.reasons, &format!("{name}.")));
+            for direction in Direction::BOTH {
+                if let Some(source) = attribute.expression(direction) {
+                    all.insert(format!("{name}.{}", direction.key()), source.to_owned());
+                }
             }
             if let Some(members) = attribute.kind.object() {
                 let inner = self.of_object(members).into_iter();
@@ -134,9 +142,4 @@ impl Finder {
 
 fn converts_argument(key: ExpressionKey<'_>) -> bool {
     key.attribute().is_some() && key.direction == Direction::ToRequest
-}
-
-fn stored(reasons: &[Reason], prefix: &str) -> impl Iterator<Item = (String, String)> {
-    let all = Reason::all(reasons);
-    all.map(move |Expression { key, source }| (format!("{prefix}{key}"), source.to_owned()))
 }

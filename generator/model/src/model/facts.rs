@@ -4,11 +4,10 @@
 //! so a model that is read back has the same facts as one that was just lowered. Elsewhere, the strings of a reason are
 //! only printed.
 //!
-//! Some facts carry `data`, which `text` spells and parses, and `queries` looks up. `effects` lists the facts that
-//! change what a provider does.
+//! Some facts carry `data`, which `text` spells and parses, and `queries` looks up. No provider acts on a fact: what
+//! it does is in the fields of the model.
 
 pub mod data;
-mod effects;
 mod queries;
 #[cfg(test)]
 mod tests;
@@ -133,11 +132,11 @@ facts! {
     MappedNull = "mapping.null",
     /// It carries the name and the property of the object for whose id it stands.
     MappedReference = "mapping.reference",
-    /// It carries the [`WireForm`](super::WireForm) in responses.
+    /// It explains the encoding in responses.
     ReadAs = "mapping.read_as",
-    /// It carries the [`WireForm`](super::WireForm) in requests.
+    /// It explains the encoding in requests.
     SentAs = "mapping.sent_as",
-    /// It carries a jq expression.
+    /// It explains a jq expression.
     Expression = "mapping.expression",
     /// A property cannot have an attribute.
     Dropped = "attribute.dropped",
@@ -223,7 +222,6 @@ impl Topic {
     pub const DELETE: Self = Self("delete");
     pub const LIST: Self = Self("list");
     pub const DATA_SOURCE: Self = Self("data_source");
-    pub const EQUALITY: Self = Self("equality");
     pub const FORMAT: Self = Self("format");
     pub const IDENTITY: Self = Self("identity");
     pub const NAME: Self = Self("name");

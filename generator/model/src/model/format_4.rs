@@ -7,10 +7,12 @@
 //! | `mapping.sets: {"then":0,"sets":…}` | `role: {switch: {sets: …}}` of that request |
 //! | `update.max_properties: 3` | `writes: {max_properties: 3}` |
 //! | `sent.back: an update sends …` | `handling: {sent_back: true}` |
+//! | `mapping.expression: update.to: {a: .b}` | `jq: {update.to: "{a: .b}"}` |
 
 use super::{
-    Attribute, AttributeMap, Attributes, Body, KeptBy, Kind, Method, Poll, Provider, Reason,
-    Resource, Strictness, Switch, Switched, Then, ThenRole, set_of_element,
+    Attribute, AttributeMap, Attributes, Body, Expression, Expressions, KeptBy, Kind, Method, Poll,
+    Provider, Reason, Resource, Strictness, Switch, Switched, Then, ThenRole, WireForm,
+    set_of_element,
 };
 use serde::Deserialize;
 use std::collections::BTreeMap;
@@ -28,17 +30,21 @@ pub fn migrate(model: &mut Provider) -> Result<(), String> {
         assign_writes(resource);
         resource.refreshes_from_list |= has(&resource.reasons, "refresh.mapping");
         resource.polls.extend(polls(&resource.reasons));
+        resource.jq.extend(expressions(&resource.reasons));
         migrate_object(&mut resource.attributes);
     }
     for source in model.data_sources.values_mut() {
         source.arguments.values_mut().for_each(migrate_attribute);
+        source.jq.extend(expressions(&source.reasons));
         migrate_object(&mut source.attributes);
     }
     for action in model.actions.values_mut() {
         action.polls.extend(polls(&action.reasons));
+        action.jq.extend(expressions(&action.reasons));
         migrate_object(&mut action.arguments);
     }
     for ephemeral in model.ephemeral.values_mut() {
+        ephemeral.jq.extend(expressions(&ephemeral.reasons));
         migrate_object(&mut ephemeral.attributes);
     }
     model.objects.values_mut().for_each(migrate_object);
@@ -122,6 +128,12 @@ fn polls(reasons: &[Reason]) -> impl Iterator<Item = Poll> {
     texts(reasons, "wait.poll").filter_map(|text| serde_json::from_str(text).ok())
 }
 
+fn expressions(reasons: &[Reason]) -> Expressions {
+    let all = texts(reasons, "mapping.expression").filter_map(|text| text.split_once(": "));
+    all.map(|(key, source)| (key.to_owned(), source.to_owned()))
+        .collect()
+}
+
 fn migrate_object(attributes: &mut Attributes) {
     if attributes.shared().is_none() {
         attributes.values_mut().for_each(migrate_attribute);
@@ -143,6 +155,17 @@ fn migrate_attribute(attribute: &mut Attribute) {
             "sent.kept_by_mask" => handling.kept_by = Some(KeptBy::Mask),
             _ => {}
         }
+    }
+    let [read_as, sent_as] = ["mapping.read_as", "mapping.sent_as"].map(|rule| {
+        let text = texts(&attribute.reasons, rule).last()?;
+        WireForm::try_from(text.to_owned()).ok()
+    });
+    if read_as.is_some() || sent_as.is_some() {
+        let conversions = attribute.conversions.get_or_insert_default();
+        (conversions.read_as, conversions.sent_as) = (read_as, sent_as);
+    }
+    for Expression { key, source } in Expression::all(&expressions(&attribute.reasons)) {
+        attribute.set_expression(key.direction, source);
     }
     if let Some(members) = attribute.kind.object_mut() {
         migrate_object(members);

@@ -2,12 +2,14 @@
 
 use super::Attribute;
 use crate::source::Pointer;
+use serde::{Deserialize, Serialize};
 use serde_json::Value;
 use std::fmt;
 use tfsdk_conventions::PropertyPath;
 
 /// The encoding in requests or in responses.
-#[derive(Clone, Debug, PartialEq)]
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[serde(into = "String", try_from = "String")]
 #[non_exhaustive]
 pub enum WireForm {
     String,
@@ -31,10 +33,34 @@ impl fmt::Display for WireForm {
     }
 }
 
+impl From<WireForm> for String {
+    fn from(form: WireForm) -> Self {
+        form.to_string()
+    }
+}
+
+impl TryFrom<String> for WireForm {
+    type Error = String;
+
+    fn try_from(text: String) -> Result<Self, String> {
+        Ok(match text.as_str() {
+            "string" => Self::String,
+            "number" => Self::Number,
+            "uppercase" => Self::Uppercase,
+            "lowercase" => Self::Lowercase,
+            table => Self::Values(serde_json::from_str(table).map_err(|_| {
+                "expected `string`, `number`, `uppercase`, `lowercase` or a JSON list of pairs"
+                    .to_owned()
+            })?),
+        })
+    }
+}
+
 impl Attribute {
     /// The pointers in responses and in requests, in the runtime's syntax; `None` if `wire` alone is enough.
     pub fn places(&self) -> Option<[String; 2]> {
-        let [read, sent] = self.wire_forms();
+        let [read, sent] = self.encodings().map(|form| form.map(String::from));
+        let (read, sent) = (read.as_deref(), sent.as_deref());
         if self.sent_at.is_empty() && read.or(sent).is_none() {
             return None;
         }

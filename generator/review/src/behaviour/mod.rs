@@ -17,15 +17,14 @@ pub use fields::{Fields, is_digest};
 
 use crate::decisions::{Definition, Managed, Unmanaged};
 use attributes::Objects;
-use gen_model::model::data::Expression;
 use gen_model::model::{Provider, Reason};
 use gen_model::naming;
-use recorded::{Recorded, one_or_all};
+use recorded::Recorded;
 use serde_json::{Value as Json, json};
 use std::collections::{BTreeMap, BTreeSet};
 use tfsdk_conventions::Safeguard;
 
-/// What cannot matter in a type or an attribute. Of the reasons, those with an effect are kept.
+/// What cannot matter in a type or an attribute.
 const IGNORED: [&str; 5] = ["at", "description", "doubts", "example", "reasons"];
 
 /// What cannot matter in the provider. `*` stands for every key.
@@ -243,7 +242,7 @@ fn add_safeguards(model: &Provider, settings: &mut Json) {
     }
 }
 
-/// A stored type or attribute without what cannot matter, and with the facts among its `reasons` as fields.
+/// A stored type or attribute without what cannot matter, and with the `recorded` values and facts.
 fn effective(mut stored: Json, recorded: Recorded, reasons: &[Reason]) -> Json {
     for key in IGNORED {
         remove(&mut stored, key);
@@ -251,19 +250,13 @@ fn effective(mut stored: Json, recorded: Recorded, reasons: &[Reason]) -> Json {
     if let Some(message) = stored.get_mut("deprecated") {
         *message = json!(true);
     }
-    for (name, value) in recorded {
+    for (name, value) in recorded.into_iter().chain(recorded::facts(reasons)) {
         stored[name] = value;
     }
-    let mut facts = BTreeMap::<&str, Vec<Json>>::new();
-    for reason in reasons {
-        if let Some(Expression { key, source }) = reason.get() {
-            stored["jq"][key.to_string()] = json!(expression::without_layout(source));
-        } else if let Some((rule, data)) = reason.effect() {
-            facts.entry(rule).or_default().push(data);
+    if let Some(Json::Object(expressions)) = stored.get_mut("jq") {
+        for source in expressions.values_mut() {
+            *source = json!(source.as_str().map(expression::without_layout));
         }
-    }
-    for (rule, data) in facts {
-        stored[rule] = one_or_all(data);
     }
     stored
 }

@@ -5,12 +5,25 @@
 //! writes: {max_properties: 3}        update.max_properties: "3"
 //! ```
 
-use gen_model::model::{Attribute, KeptBy, Poll, Resource, Strictness};
+use gen_model::model::{Attribute, Conversions, Fact, KeptBy, Poll, Reason, Resource, Strictness};
 use serde_json::{Value as Json, json};
 use std::mem::take;
 
 /// Values by their names in records. A null or `false` is not recorded.
 pub type Recorded = Vec<(&'static str, Json)>;
+
+/// The facts that records have as flags, although only tests, pages and `gen import` depend on them.
+const FACTS: [Fact; 4] = [
+    Fact::Key,
+    Fact::OptionalDefault,
+    Fact::ReplacesElement,
+    Fact::ElementKey,
+];
+
+pub fn facts(reasons: &[Reason]) -> impl Iterator<Item = (&'static str, Json)> {
+    let held = FACTS.into_iter().filter(move |fact| fact.is_among(reasons));
+    held.map(|fact| (fact.rule(), json!(true)))
+}
 
 /// Takes those fields out of `resource`.
 pub fn take_of_resource(resource: &mut Resource) -> Recorded {
@@ -59,7 +72,21 @@ pub fn take_of_attribute(attribute: &mut Attribute) -> Recorded {
         ("sent.kept_by_mask", kept_by == Some(KeptBy::Mask)),
     ];
     let set = flags.into_iter().filter(|(_, is_set)| *is_set);
-    set.map(|(name, _)| (name, json!(true))).collect()
+    let mut recorded = Vec::from_iter(set.map(|(name, _)| (name, json!(true))));
+    if let Some(conversions) = attribute.conversions.take() {
+        let Conversions {
+            read_as,
+            sent_as,
+            from,
+            to,
+        } = *conversions;
+        recorded.extend([
+            ("mapping.read_as", json!(read_as)),
+            ("mapping.sent_as", json!(sent_as)),
+            ("jq", json!({"from": from, "to": to})),
+        ]);
+    }
+    recorded
 }
 
 pub fn take_polls(polls: &mut Vec<Poll>) -> (&'static str, Json) {
@@ -67,7 +94,7 @@ pub fn take_polls(polls: &mut Vec<Poll>) -> (&'static str, Json) {
     ("wait.poll", one_or_all(all.collect()))
 }
 
-pub fn one_or_all(mut all: Vec<Json>) -> Json {
+fn one_or_all(mut all: Vec<Json>) -> Json {
     all.dedup();
     match &all[..] {
         [] => Json::Null,

@@ -1,10 +1,9 @@
 //! What a resource's writes do beyond their own operation: the reads before them, and the values that they add.
 
 use super::Managed;
-use gen_model::model::data::{Direction, Expression};
 use gen_model::model::{
-    Attribute, Body, IfMatch, Method, OnConflict, OnDestroy, Operation, Presence, Reason, Sent,
-    Then,
+    Attribute, Body, Direction, Expression, IfMatch, Method, OnConflict, OnDestroy, Operation,
+    Presence, Sent, Then,
 };
 
 const READS: &str = "reads the object first";
@@ -146,7 +145,7 @@ impl<'a> Managed<'a> {
 
     /// Whether an expression for a whole request names `property`.
     pub fn may_add(self, property: &str) -> bool {
-        let mut expressions = Reason::all::<Expression<'_>>(&self.resource.reasons);
+        let mut expressions = Expression::all(&self.resource.jq);
         !property.is_empty()
             && expressions.any(|one| {
                 one.key.direction == Direction::ToRequest && one.source.contains(property)

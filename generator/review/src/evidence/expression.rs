@@ -4,9 +4,9 @@ use super::{Document, difference, examples};
 use crate::row::Row;
 use gen_input::openapi::{MediaType, Shape};
 use gen_model::diagnostic::harmless;
-use gen_model::model::data::{Converts, Direction, ExpressionKey};
 use gen_model::model::{
-    AttributeMap, DataSource, Expressions, Kind, Literal, Lookup, Operation, Resource,
+    AttributeMap, Converts, DataSource, Direction, ExpressionKey, Expressions, Kind, Literal,
+    Lookup, Operation, Resource,
 };
 use gen_model::source::{Pointer, Position, Tree};
 use serde_json::{Value as Json, json};

@@ -3,7 +3,7 @@
 use crate::declared;
 use crate::diagnostic::harmless;
 use crate::mock_steps::pointer;
-use crate::model::{self, Fact, Provider};
+use crate::model::{self, Provider};
 use crate::source::Pointer;
 use serde::Serialize;
 use std::fmt;
@@ -136,7 +136,7 @@ impl Walkthrough {
     /// The sample has a string for a dynamic attribute, which says nothing of an expression that expects another type.
     fn excuse_sample(&mut self, resource: &model::Resource) {
         let is_converted =
-            |one: &model::Attribute| one.kind == model::Kind::Dynamic && one.is(Fact::Expression);
+            |one: &model::Attribute| one.kind == model::Kind::Dynamic && one.has_expression();
         let mut attributes = resource.attributes.values();
         if !attributes.any(|one| is_converted(one) || one.kind.contains(is_converted)) {
             return;

@@ -25,6 +25,7 @@ pub fn actions(text: &str) -> BTreeMap<String, Action> {
         polls: Vec::new(),
         limit: Some(1200),
         tells: vec![text.to_owned()],
+        jq: BTreeMap::new(),
         reasons: Vec::new(),
     };
     let none = Action {
@@ -37,6 +38,7 @@ pub fn actions(text: &str) -> BTreeMap<String, Action> {
         polls: Vec::new(),
         limit: None,
         tells: Vec::new(),
+        jq: BTreeMap::new(),
         reasons: Vec::new(),
     };
     [
@@ -64,6 +66,7 @@ pub fn ephemeral(text: &str) -> BTreeMap<String, Ephemeral> {
         renew: Some(operation(Method::Post, "/leashes/{id}")),
         close: Some(operation(Method::Delete, "/leashes/{id}")),
         expires: Some(expires),
+        jq: BTreeMap::new(),
         reasons: Vec::new(),
     };
     [

@@ -83,7 +83,7 @@ pub(super) fn resource(old: &Resource, new: &Resource, is_relocated: bool, log: 
         find from_provider versions owns_listed soft_delete waiting on_conflict element hooks
     } except {
         at description deprecated attributes import on_destroy protected_by schema_version state doubts reasons
-        operations twins constraints polls writes refreshes_from_list
+        operations twins constraints polls writes refreshes_from_list jq
     }));
     expressions([old, new].map(Resource::expressions), log);
     switches(old, new, log);
@@ -166,7 +166,7 @@ fn has_same_effects(old: &Resource, new: &Resource) -> bool {
 pub(super) fn data_source(old: &DataSource, new: &DataSource, log: &mut ChangeLog) {
     let found = differences!(old, new, log, DataSource {
         read from_provider search soft_delete hooks_of
-    } except { description lookup arguments attributes reasons });
+    } except { description lookup arguments attributes jq reasons });
     expressions([old, new].map(DataSource::expressions), log);
     report("", found, log, keeps_result);
 }
@@ -215,7 +215,7 @@ fn expressions([old, new]: [Expressions; 2], log: &mut ChangeLog) {
 pub(super) fn ephemeral(old: &Ephemeral, new: &Ephemeral, log: &mut ChangeLog) {
     let found = differences!(old, new, log, Ephemeral {
         open renew close from_provider expires
-    } except { description deprecated attributes reasons });
+    } except { description deprecated attributes jq reasons });
     expressions([old, new].map(Ephemeral::expressions), log);
     report("", found, log, keeps_result);
 }
@@ -223,7 +223,7 @@ pub(super) fn ephemeral(old: &Ephemeral, new: &Ephemeral, log: &mut ChangeLog) {
 pub(super) fn action(old: &Action, new: &Action, log: &mut ChangeLog) {
     let found = differences!(old, new, log, Action {
         call from_provider waits limit tells
-    } except { description deprecated arguments polls reasons });
+    } except { description deprecated arguments polls jq reasons });
     expressions([old, new].map(Action::expressions), log);
     report("", found, log, |path, one| match path {
         ["call", field @ ..] => is_transport(field, one),
@@ -243,7 +243,7 @@ pub(super) fn attribute(
     let mut found = differences!(old, new, log, Attribute {
         wire sent_at plan sent returned inline whole clear reset equality
     } except {
-        kind as_map presence replaces replaces_when sensitive write_only default validators example description deprecated handling reasons
+        kind as_map presence replaces replaces_when sensitive write_only default validators example description deprecated handling conversions reasons
     });
     if let [Some(old), Some(new)] = [&old.kind, &new.kind].map(string_encoding) {
         found.extend(structure::compare("kind", [old, new], &log.renames));

@@ -6,10 +6,9 @@ use crate::lower::context::Context;
 use crate::lower::operation::stated_error;
 use crate::lower::reference::lookup;
 use crate::mapping::{OperationMapping, Placed, ResourceMapping};
-use crate::model::data::{Converts, Direction, Expression, ExpressionKey};
 use crate::model::{
-    Attribute, AttributeMap, Body, DataSource, Lookup, Method, Operation, Presence, Provider,
-    Reason, Resource, Sent, Then, ThenRole,
+    Attribute, AttributeMap, Body, Converts, DataSource, Direction, Expression, ExpressionKey,
+    Lookup, Method, Operation, Presence, Provider, Resource, Sent, Then, ThenRole,
 };
 use crate::source::Position;
 use std::collections::BTreeSet;
@@ -38,6 +37,13 @@ struct Stated<'a> {
     /// `create`, `read`, `update`, `delete`, `list`, `find`, `then`, or empty for the object.
     step: &'static str,
     operation: Option<&'a OperationMapping>,
+}
+
+impl Stated<'_> {
+    fn at<'a>(&'a self, converts: Converts<'a>) -> Expression<'a> {
+        let (key, source) = (converts.key(self.direction), &self.source.value);
+        Expression { key, source }
+    }
 }
 
 /// Adds the expressions of `entry` to the types that `provider` has gained.
@@ -185,7 +191,9 @@ fn add_to_resource(
         converted.extend(alike.map(|(step, _)| Converts::Body(step)));
     }
     for converts in converted {
-        record(&mut resource.reasons, converts, stated);
+        stated
+            .at(converts)
+            .add_to(&mut resource.jq, &mut resource.reasons);
     }
     Ok(true)
 }
@@ -232,13 +240,10 @@ fn add_to_data_source(
         check(stated, call, false)?;
         check_error_field(context, entry, stated, call)?;
     }
-    record(&mut source.reasons, converts, stated);
+    stated
+        .at(converts)
+        .add_to(&mut source.jq, &mut source.reasons);
     Ok(true)
-}
-
-fn record(reasons: &mut Vec<Reason>, converts: Converts<'_>, stated: &Stated<'_>) {
-    let (key, source) = (converts.key(stated.direction), &stated.source.value);
-    Expression { key, source }.replace_in(reasons);
 }
 
 fn check(

@@ -417,13 +417,7 @@ fn normalize_attributes(attributes: &mut AttributeMap) {
     }
 }
 
-/// Keeps the reasons that the generated code depends on.
+/// Keeps the one reason that shows on a page.
 fn keep_facts(reasons: &mut Vec<Reason>) {
-    const FACTS: [Fact; 4] = [
-        Fact::Expression,
-        Fact::ResetByFollowUp,
-        Fact::ReadAs,
-        Fact::SentAs,
-    ];
-    reasons.retain(|reason| FACTS.iter().any(|fact| reason.is(*fact)));
+    reasons.retain(|reason| reason.is(Fact::ResetByFollowUp));
 }

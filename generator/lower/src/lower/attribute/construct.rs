@@ -58,7 +58,11 @@ pub fn unnamed(parameter: &str) -> String {
 
 /// Turns a resource's attribute into a required argument of its data source.
 pub fn argument(attribute: &Attribute) -> Attribute {
-    Attribute {
+    let suspicions = attribute
+        .reasons
+        .iter()
+        .filter(|one| one.is(Fact::SuspectedSecret));
+    let mut argument = Attribute {
         presence: Presence::Required,
         plan: PlanRule::AsConfigured,
         replaces: false,
@@ -69,14 +73,10 @@ pub fn argument(attribute: &Attribute) -> Attribute {
         validators: Vec::new(),
         example: None,
         handling: Handling::default(),
-        reasons: attribute
-            .reasons
-            .iter()
-            .filter(|one| {
-                one.is(Fact::ReadAs) || one.is(Fact::SentAs) || one.is(Fact::SuspectedSecret)
-            })
-            .cloned()
-            .collect(),
+        conversions: None,
+        reasons: suspicions.cloned().collect(),
         ..attribute.clone()
-    }
+    };
+    argument.set_encodings(attribute.encodings());
+    argument
 }

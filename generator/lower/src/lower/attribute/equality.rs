@@ -7,9 +7,7 @@ use crate::infer;
 use crate::lower::field::per_body::Shapes;
 use crate::lower::schema::formats::Meaning;
 use crate::mapping::{Collection, Collections};
-use crate::model::{
-    Attribute, Attributes, Equality, Fact, Kind, Presence, Reason, Strictness, Topic,
-};
+use crate::model::{Attribute, Attributes, Equality, Fact, Kind, Presence, Reason, Strictness};
 use crate::openapi::{LIST_KEY, Schema, Shape};
 use crate::source::Tree;
 use tfsdk_conventions::id;
@@ -155,7 +153,6 @@ pub fn set(attribute: &mut Attribute, equality: &Equality) {
 /// Applies `equal: similar`. It leaves the equality that a `format` implies unchanged.
 pub fn accept_similar(attribute: &mut Attribute) {
     attribute.handling.strictness = Strictness::Similar;
-    Topic::retract(&[Topic::EQUALITY], &mut attribute.reasons);
     let because = "a similar value that a write returns counts as the same";
     attribute
         .reasons

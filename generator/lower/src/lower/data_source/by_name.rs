@@ -9,7 +9,8 @@ use crate::lower::context::Subject;
 use crate::lower::resource::list_resource;
 use crate::mapping::{Lookups, Placed};
 use crate::model::{
-    AttributeMap, DataSource, Fact, Lookup, Operation, Presence, Provider, Resource, Search,
+    AttributeMap, DataSource, Expressions, Fact, Lookup, Operation, Presence, Provider, Resource,
+    Search,
 };
 use crate::model::{Kind, Validator};
 use crate::naming;
@@ -111,6 +112,7 @@ fn from_list(subject: Subject<'_>, provider: &Provider) -> Option<(DataSource, V
         arguments,
         attributes: attributes.into(),
         read,
+        jq: Expressions::new(),
         reasons: vec![reason("data_source.search.name", because)],
         ..all.clone()
     };

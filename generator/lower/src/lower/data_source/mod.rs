@@ -129,6 +129,7 @@ fn add_from_read(provider: &mut Provider, type_name: &str, resource: &Resource) 
         search: None,
         hooks_of: hooks::of_data_source(type_name, Some(resource)),
         soft_delete: resource.soft_delete.clone(),
+        jq: BTreeMap::new(),
         reasons: vec![reason(
             "data_source.resource",
             "it uses the read operation of the resource",

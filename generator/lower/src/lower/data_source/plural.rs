@@ -21,8 +21,8 @@ use crate::lower::schema::description;
 use crate::lower::suspicion;
 use crate::mapping::{Lookups, ResourceMapping};
 use crate::model::{
-    self, Attribute, AttributeMap, DataSource, Kind, Lookup, PlanRule, Presence, Provider, Reason,
-    Resource, Returned, Sent,
+    self, Attribute, AttributeMap, DataSource, Expressions, Kind, Lookup, PlanRule, Presence,
+    Provider, Reason, Resource, Returned, Sent,
 };
 use crate::source::Position;
 use crate::{naming, openapi};
@@ -82,6 +82,7 @@ pub fn add(
         search: None,
         hooks_of: hooks::of_data_source(&subject.type_name(provider), resource),
         soft_delete: None,
+        jq: Expressions::new(),
         reasons,
     };
     context

@@ -16,8 +16,8 @@ use crate::lower::overrides::rules::Owner;
 use crate::lower::schema::description;
 use crate::lower::suspicion;
 use crate::model::{
-    self, Attribute, AttributeMap, DataSource, Kind, Lookup, PlanRule, Presence, Provider,
-    Returned, Sent,
+    self, Attribute, AttributeMap, DataSource, Expressions, Kind, Lookup, PlanRule, Presence,
+    Provider, Returned, Sent,
 };
 use crate::naming;
 use crate::openapi::{Api, Operation, Schema, Shape};
@@ -89,6 +89,7 @@ pub fn add(
         search: None,
         hooks_of: String::new(),
         soft_delete: None,
+        jq: Expressions::new(),
         reasons: proposal.reasons.clone(),
     };
     context

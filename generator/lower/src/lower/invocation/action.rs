@@ -14,7 +14,7 @@ use crate::lower::operation::stated_error;
 use crate::lower::reference::lookup::{find, unmatched};
 use crate::lower::schema::description;
 use crate::mapping::{ActionMapping, Extent, OperationMapping, Placed};
-use crate::model::{Action, Fact, Kind, Provider};
+use crate::model::{Action, Expressions, Fact, Kind, Provider};
 use crate::naming;
 use crate::openapi::{Api, Operation};
 use crate::source::Position;
@@ -105,15 +105,13 @@ fn lower(
     };
     let mut reasons = vec![reason(rule.0, rule.1)];
     reasons.extend(invocation.dropped);
+    let mut jq = Expressions::new();
     if let Some(entry) = entry {
         let (request, call) = (("invoke", &entry.operation), &invocation.call);
-        reasons.extend(stated_error::of_invocation(
-            context,
-            &entry.about,
-            request,
-            call,
-            sink,
-        ));
+        if let Some(error) = stated_error::of_invocation(context, &entry.about, request, call, sink)
+        {
+            error.add_to(&mut jq, &mut reasons);
+        }
     }
     let polling = Polling {
         api: context.api,
@@ -158,6 +156,7 @@ fn lower(
         waits,
         polls: Vec::new(),
         tells,
+        jq,
         reasons,
     })
 }

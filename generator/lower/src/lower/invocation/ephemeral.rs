@@ -18,8 +18,8 @@ use crate::lower::reference::stated_path;
 use crate::lower::schema::description;
 use crate::mapping::{EphemeralMapping, Extent, OperationMapping, ResourceMapping};
 use crate::model::{
-    AttributeMap, Body, Ephemeral, Expires, Fact, Method, Operation, Presence, Provider, Reason,
-    Slot,
+    AttributeMap, Body, Ephemeral, Expires, Expressions, Fact, Method, Operation, Presence,
+    Provider, Reason, Slot,
 };
 use std::collections::BTreeMap;
 
@@ -100,14 +100,18 @@ pub fn lower(
     let (renew, close) = (follow(entry.renew.as_ref()), follow(entry.close.as_ref()));
     let mut reasons = vec![Fact::MappedEphemeral.because("the mapping lists it".to_owned())];
     reasons.extend(invocation.dropped);
+    let mut jq = Expressions::new();
     for (step, request, call) in [
         ("open", Some(&entry.open), Some(&invocation.call)),
         ("renew", entry.renew.as_ref(), renew.as_ref()),
         ("close", entry.close.as_ref(), close.as_ref()),
     ] {
-        reasons.extend(request.zip(call).and_then(|(request, call)| {
-            stated_error::of_invocation(context, &entry.about, (step, request), call, sink)
-        }));
+        if let Some((request, call)) = request.zip(call)
+            && let Some(error) =
+                stated_error::of_invocation(context, &entry.about, (step, request), call, sink)
+        {
+            error.add_to(&mut jq, &mut reasons);
+        }
     }
     let expires = expires(entry, &invocation.attributes, &mut reasons, sink);
     if entry.renew.is_some() && expires.is_none() && entry.expires.is_none() {
@@ -127,6 +131,7 @@ pub fn lower(
         renew,
         close,
         expires,
+        jq,
         reasons,
     }))
 }

@@ -5,8 +5,7 @@ use crate::diagnostic::{Code, Diagnostic, Sink};
 use crate::lower::context::Context;
 use crate::lower::reference::response_property::{self, Found};
 use crate::mapping::{OperationMapping, ResourceMapping};
-use crate::model::data::{Converts, Direction, Expression};
-use crate::model::{Operation, Reason};
+use crate::model::{Converts, Direction, Expression, Operation};
 
 /// Checks that the response may have the property that the `error` of `request` names. A misspelled one would hide
 /// every error.
@@ -32,14 +31,14 @@ pub fn check(
     }
 }
 
-/// The reason that stores the `error` of one request of an action or an ephemeral resource, if it has one.
-pub fn of_invocation(
+/// The `error` of one request of an action or an ephemeral resource, if it has one.
+pub fn of_invocation<'a>(
     context: Context<'_>,
-    entry: &ResourceMapping,
-    (step, request): (&str, &OperationMapping),
+    entry: &'a ResourceMapping,
+    (step, request): (&'a str, &OperationMapping),
     call: &Operation,
     sink: &mut Sink,
-) -> Option<Reason> {
+) -> Option<Expression<'a>> {
     let position = request.position.child("error");
     let mut expressions = entry.parts.expressions.iter();
     let source = &expressions.find(|one| one.position == position)?.value;
@@ -48,5 +47,5 @@ pub fn of_invocation(
         sink.push(Diagnostic::error(Code::MappingValue, message).at(&position, ""));
     }
     let key = Converts::Body(step).key(Direction::Error);
-    Some(Reason::of(Expression { key, source }))
+    Some(Expression { key, source })
 }

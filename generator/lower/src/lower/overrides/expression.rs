@@ -2,8 +2,7 @@
 
 use super::constraints;
 use crate::mapping::AttributeMapping;
-use crate::model::data::{Converts, Direction, Expression};
-use crate::model::{Attribute, Presence, Reset, Returned, Sent};
+use crate::model::{Attribute, Converts, Direction, Expression, Presence, Reset, Returned, Sent};
 
 /// Drops what the document says of the API's values, which are not the configured ones. Precedes the entry's own keys.
 pub fn forget_documented_values(attribute: &mut Attribute, entry: &AttributeMapping) {
@@ -36,7 +35,10 @@ pub fn apply(
             attribute.returned = Returned::Always;
         }
         let key = Converts::Itself.key(direction);
-        Expression { key, source }.replace_in(&mut attribute.reasons);
+        if attribute.expression(direction) != Some(source) {
+            attribute.set_expression(direction, source);
+            attribute.reasons.push(Expression { key, source }.reason());
+        }
     }
     Ok(())
 }

@@ -168,6 +168,7 @@ fn draft(
         element: None,
         doubts: Vec::new(),
         schema_version: 0,
+        jq: BTreeMap::new(),
         hooks: Vec::new(),
     }
 }

@@ -70,7 +70,7 @@ impl Sources {
         }
         let name = format!("{fact:?}");
         let stored = match fact {
-            Fact::Expression => ".replace_in(",
+            Fact::Expression => "Expression { key, source }",
             Fact::ReadAs | Fact::SentAs => ".set_encodings(",
             _ => &format!("Fact::{name}"),
         };

@@ -8,7 +8,6 @@
 
 #[cfg(doc)]
 use crate::model::Reason;
-use crate::model::WireForm;
 use serde_json::Value as Json;
 use std::collections::BTreeMap;
 
@@ -39,85 +38,6 @@ pub struct MappedReference<'a> {
 pub struct SplitVariant<'a> {
     pub variant: &'a str,
     pub entry: &'a str,
-}
-
-/// The encoding of an attribute's scalars in responses.
-#[derive(Debug, PartialEq)]
-pub struct ReadAs(pub WireForm);
-
-/// The encoding of an attribute's scalars in requests.
-#[derive(Debug, PartialEq)]
-pub struct SentAs(pub WireForm);
-
-/// A jq expression of an attribute, a type or one of its operations.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub struct Expression<'a> {
-    pub key: ExpressionKey<'a>,
-    pub source: &'a str,
-}
-
-/// Where an expression runs. Declarations and sheets spell it as `from`, `update.to` or `attributes.size.from`.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub struct ExpressionKey<'a> {
-    pub converts: Converts<'a>,
-    pub direction: Direction,
-}
-
-impl<'a> ExpressionKey<'a> {
-    /// The address of the attribute that it converts.
-    pub fn attribute(self) -> Option<&'a str> {
-        match self.converts {
-            Converts::Attribute(address) => Some(address),
-            Converts::Itself | Converts::Body(_) => None,
-        }
-    }
-}
-
-/// The value that an expression converts.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Converts<'a> {
-    /// The attribute or the object whose reason it is.
-    Itself,
-    /// The whole body of an operation, such as `update` or `then.0`.
-    Body(&'a str),
-    /// The attribute at this address, seen from its type.
-    Attribute(&'a str),
-}
-
-impl<'a> Converts<'a> {
-    pub fn key(self, direction: Direction) -> ExpressionKey<'a> {
-        ExpressionKey {
-            converts: self,
-            direction,
-        }
-    }
-}
-
-/// Whether a conversion applies to responses or to requests.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Direction {
-    FromResponse,
-    ToRequest,
-    /// From a successful response to the error that it reports, or to `false`. Only an operation has one.
-    Error,
-}
-
-impl Direction {
-    pub const BOTH: [Self; 2] = [Self::FromResponse, Self::ToRequest];
-
-    /// Its key in the mapping.
-    pub fn key(self) -> &'static str {
-        match self {
-            Self::FromResponse => "from",
-            Self::ToRequest => "to",
-            Self::Error => "error",
-        }
-    }
-
-    pub fn of_key(key: &str) -> Option<Self> {
-        let mut all = Self::BOTH.into_iter().chain([Self::Error]);
-        all.find(|one| one.key() == key)
-    }
 }
 
 /// A digest of each mapping line that shapes a type, by the line's key.

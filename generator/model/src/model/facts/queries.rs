@@ -1,11 +1,10 @@
 //! The questions that several passes ask of the `data` among the reasons of an attribute or a type.
 
-use super::Fact;
 use super::data::{
-    ImportExample, MappedByRule, MappedEntry, MappedReference, Noun, PageText, ReadAs, RefersTo,
-    RequestExample, SentAs, SplitVariant,
+    ImportExample, MappedByRule, MappedEntry, MappedReference, Noun, PageText, RefersTo,
+    RequestExample, SplitVariant,
 };
-use crate::model::{Attribute, Page, Reason, Resource, WireForm};
+use crate::model::{Attribute, Page, Reason, Resource};
 
 impl Reason {
     /// The name of the split mapping entry, if this reason marks its resource as a variant.
@@ -28,25 +27,6 @@ impl Attribute {
     /// The object that this reference replaces.
     pub fn replaced_object(&self) -> Option<MappedReference<'_>> {
         Reason::find(&self.reasons)
-    }
-
-    /// The encodings in responses and in requests.
-    pub fn encodings(&self) -> [Option<WireForm>; 2] {
-        let read = Reason::all(&self.reasons).next_back();
-        let sent = Reason::all(&self.reasons).next_back();
-        [read.map(|ReadAs(form)| form), sent.map(|SentAs(form)| form)]
-    }
-
-    /// `None` keeps the encoding that it has.
-    pub fn set_encodings(&mut self, [read, sent]: [Option<WireForm>; 2]) {
-        if let Some(form) = read {
-            self.reasons.retain(|one| !one.is(Fact::ReadAs));
-            self.reasons.push(Reason::of(ReadAs(form)));
-        }
-        if let Some(form) = sent {
-            self.reasons.retain(|one| !one.is(Fact::SentAs));
-            self.reasons.push(Reason::of(SentAs(form)));
-        }
     }
 }
 

@@ -1,11 +1,10 @@
 //! Pins the texts in which released models store data.
 
 use super::data::{
-    Converts, Direction, EntryDigests, Expression, ExpressionKey, ImportExample, InferredName,
-    MappedByRule, MappedEntry, MappedReference, Noun, PageText, Paired, PathPattern, ReadAs,
-    RefersTo, RequestExample, SentAs, SplitVariant, VendorExtension,
+    EntryDigests, ImportExample, InferredName, MappedByRule, MappedEntry, MappedReference, Noun,
+    PageText, Paired, PathPattern, RefersTo, RequestExample, SplitVariant, VendorExtension,
 };
-use crate::model::{Attribute, Page, Reason, Resource, WireForm};
+use crate::model::{Attribute, Page, Reason, Resource};
 use serde_json::json;
 use std::collections::BTreeMap;
 
@@ -63,42 +62,6 @@ fn mapped_keys_and_references() {
         ["from", "to", "read", "equal"]
     );
     assert_eq!(one.replaced_object().unwrap().wire, "/a/site");
-}
-
-#[test]
-fn wire_forms() {
-    let table = WireForm::Values(vec![(true.into(), 1.into())]);
-    pin!(SentAs(WireForm::Number), "mapping.sent_as: number");
-    pin!(SentAs(WireForm::Uppercase), "mapping.sent_as: uppercase");
-    pin!(SentAs(WireForm::Lowercase), "mapping.sent_as: lowercase");
-    let stored = [
-        pin!(ReadAs(WireForm::String), "mapping.read_as: string"),
-        pin!(SentAs(table.clone()), "mapping.sent_as: [[true,1]]"),
-    ];
-    let mut one = attribute(Vec::new());
-    one.set_encodings([Some(WireForm::String), Some(WireForm::Number)]);
-    one.set_encodings([None, Some(table.clone())]);
-    assert_eq!(*one.reasons, stored);
-    assert_eq!(one.encodings(), [Some(WireForm::String), Some(table)]);
-    assert_eq!(one.wire_forms(), [Some("string"), Some("[[true,1]]")]);
-}
-
-#[test]
-fn expressions() {
-    let (key, source) = (Converts::Itself.key(Direction::FromResponse), "{a: .b}");
-    pin!(
-        Expression { key, source },
-        "mapping.expression: from: {a: .b}"
-    );
-    let key = Converts::Body("then.0").key(Direction::ToRequest);
-    pin!(
-        Expression { key, source },
-        "mapping.expression: then.0.to: {a: .b}"
-    );
-    let key = Converts::Attribute("disk.to").key(Direction::FromResponse);
-    assert_eq!(key.to_string(), "attributes.disk.to.from");
-    assert_eq!(ExpressionKey::parse("attributes.disk.to.from"), Some(key));
-    assert_eq!(ExpressionKey::parse("update"), None);
 }
 
 #[test]

@@ -3,14 +3,11 @@
 //! Released models have these sentences, so they are a stored format. Do not reword them: `tests` pins each.
 
 use super::data::{
-    Converts, Direction, EntryDigests, Expression, ExpressionKey, ImportExample, InferredName,
-    MappedByRule, MappedEntry, MappedReference, Noun, PageText, Paired, PathPattern, ReadAs,
-    RefersTo, RequestExample, SentAs, SplitVariant, VendorExtension,
+    EntryDigests, ImportExample, InferredName, MappedByRule, MappedEntry, MappedReference, Noun,
+    PageText, Paired, PathPattern, RefersTo, RequestExample, SplitVariant, VendorExtension,
 };
 use super::{Fact, Topic};
-use crate::model::{Attribute, Reason, WireForm};
-use serde_json::Value as Json;
-use std::fmt;
+use crate::model::Reason;
 
 /// Data that is stored as a reason. It has no public path, so other modules cannot add a spelling.
 pub trait Stored<'a>: Sized {
@@ -49,26 +46,12 @@ impl Reason {
         self.because.split('`').skip(1).step_by(2)
     }
 
-    /// Its data of whichever type, as a review's record stores it: a JSON object, or else the text.
-    pub(super) fn recorded_data(&self) -> Json {
-        let object = self.because.parse::<Json>().ok().filter(Json::is_object);
-        object.unwrap_or_else(|| Json::from(self.because.as_str()))
-    }
-
     fn text_of(&self, fact: Fact) -> Option<&str> {
         self.is(fact).then_some(&self.because)
     }
 
     fn names_of(&self, fact: Fact) -> Option<impl Iterator<Item = &str>> {
         self.is(fact).then(|| self.names())
-    }
-}
-
-impl Attribute {
-    /// The encodings in responses and in requests, as text.
-    pub fn wire_forms(&self) -> [Option<&str>; 2] {
-        [Fact::ReadAs, Fact::SentAs]
-            .map(|fact| self.reasons.iter().rev().find_map(|one| one.text_of(fact)))
     }
 }
 
@@ -131,74 +114,6 @@ impl<'a> Stored<'a> for SplitVariant<'a> {
         let variant = reason.names_of(Fact::SplitVariant)?.next()?;
         let entry = reason.names().last()?;
         Some(Self { variant, entry })
-    }
-}
-
-impl Stored<'_> for ReadAs {
-    fn write(self) -> Reason {
-        Fact::ReadAs.because(self.0.to_string())
-    }
-
-    fn read(reason: &Reason) -> Option<Self> {
-        wire_form(reason.text_of(Fact::ReadAs)?).map(Self)
-    }
-}
-
-impl Stored<'_> for SentAs {
-    fn write(self) -> Reason {
-        Fact::SentAs.because(self.0.to_string())
-    }
-
-    fn read(reason: &Reason) -> Option<Self> {
-        wire_form(reason.text_of(Fact::SentAs)?).map(Self)
-    }
-}
-
-/// The inverse of its `Display`.
-fn wire_form(text: &str) -> Option<WireForm> {
-    match text {
-        "string" => Some(WireForm::String),
-        "number" => Some(WireForm::Number),
-        "uppercase" => Some(WireForm::Uppercase),
-        "lowercase" => Some(WireForm::Lowercase),
-        table => serde_json::from_str(table).ok().map(WireForm::Values),
-    }
-}
-
-impl<'a> Stored<'a> for Expression<'a> {
-    fn write(self) -> Reason {
-        Fact::Expression.because(format!("{}: {}", self.key, self.source))
-    }
-
-    fn read(reason: &'a Reason) -> Option<Self> {
-        let (key, source) = reason.text_of(Fact::Expression)?.split_once(": ")?;
-        let key = ExpressionKey::parse(key)?;
-        Some(Self { key, source })
-    }
-}
-
-impl<'a> ExpressionKey<'a> {
-    /// Reads a key of [`Expressions`](crate::model::Expressions).
-    pub fn parse(key: &'a str) -> Option<Self> {
-        let Some((owner, direction)) = key.rsplit_once('.') else {
-            return Some(Converts::Itself.key(Direction::of_key(key)?));
-        };
-        let converts = match owner.strip_prefix("attributes.") {
-            Some(address) => Converts::Attribute(address),
-            None => Converts::Body(owner),
-        };
-        Some(converts.key(Direction::of_key(direction)?))
-    }
-}
-
-impl fmt::Display for ExpressionKey<'_> {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let direction = self.direction.key();
-        match self.converts {
-            Converts::Itself => f.write_str(direction),
-            Converts::Body(operation) => write!(f, "{operation}.{direction}"),
-            Converts::Attribute(address) => write!(f, "attributes.{address}.{direction}"),
-        }
     }
 }
 

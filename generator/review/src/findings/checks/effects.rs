@@ -14,8 +14,9 @@
 use crate::audit::subject::{Member, Step, Subject};
 use crate::audit::{Finding, Kind, Repair};
 use crate::fit::{Role, is_described};
-use crate::model::data::{Converts, Direction, Expression};
-use crate::model::{Attribute, Body, Operation, Presence, Reason, Returned, Sent};
+use crate::model::{
+    Attribute, Body, Converts, Direction, Expression, Operation, Presence, Returned, Sent,
+};
 use gen_input::mapping::keys::{AttributeKey, BlockKey, ResourceKey, SettingsKey};
 use tfsdk_conventions::suggestion::Value;
 
@@ -73,7 +74,7 @@ fn names_value(subject: &Subject<'_>, call: &Operation, address: &str) -> bool {
 
 /// Whether an expression for a whole request names `property`.
 pub(super) fn may_add(subject: &Subject<'_>, property: &str) -> bool {
-    let mut expressions = Reason::all::<Expression<'_>>(&subject.resource.reasons);
+    let mut expressions = Expression::all(&subject.resource.jq);
     expressions
         .any(|one| one.key.direction == Direction::ToRequest && one.source.contains(property))
 }
@@ -353,7 +354,7 @@ fn reset_value(subject: &Subject<'_>, update: Step<'_>, member: &Member<'_>) -> 
 }
 
 fn ignored_errors(subject: &Subject<'_>) -> Vec<Finding> {
-    let expressions = Reason::all::<Expression<'_>>(&subject.resource.reasons);
+    let expressions = Expression::all(&subject.resource.jq);
     let found = expressions.filter_map(|Expression { key, source }| {
         let Converts::Body(step) = key.converts else {
             return None;

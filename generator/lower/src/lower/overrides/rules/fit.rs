@@ -11,8 +11,7 @@ use crate::lower::overrides::retype::{self, Around};
 use crate::lower::overrides::wire_form;
 use crate::mapping::keys::{AttributeKey, BlockKey, SettingsKey};
 use crate::mapping::{AttributeMapping, Container, Order, Rule, Typed};
-use crate::model::data::Direction;
-use crate::model::{Attribute, Clear, Equality, Fact, Form, Kind, Presence, Sent};
+use crate::model::{Attribute, Clear, Direction, Equality, Fact, Form, Kind, Presence, Sent};
 
 /// The context of the attribute.
 #[derive(Clone, Copy)]

@@ -36,6 +36,7 @@ pub fn with_mapped_settings(
         retained.reasons.retain(|reason| !reason.is_mapped());
         retained.reasons.extend(of_mapping.cloned());
     }
+    retained.conversions.clone_from(&inferred.conversions);
     retained.handling.kept_by = inferred.handling.kept_by;
     retained.deprecated.clone_from(&inferred.deprecated);
     Some(retained)

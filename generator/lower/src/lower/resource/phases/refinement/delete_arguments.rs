@@ -41,6 +41,7 @@ pub fn add(subject: Subject<'_>, delete: Option<&Operation>, resource: &mut Reso
             let argument = Attribute {
                 sent: Sent::Never,
                 returned: Returned::Never,
+                conversions: None,
                 handling: Handling::default(),
                 reasons: vec![reason].into(),
                 ..argument.clone()
