@@ -2,7 +2,7 @@
 
 use super::*;
 use generator::declared;
-use generator::model::Kind;
+use generator::model::{KeptBy, Kind};
 
 const CALLS: &str = "post /specs colour Spec=colour
     post /trees label Tree=label,branch@Tree
@@ -115,6 +115,19 @@ fn a_lock_keeps_the_set_that_a_rule_with_order_used_to_leave() {
     let model = regenerated(Some(&locked), &document(CALLS), rule);
     let roles = &model.resources["acme_widget"].attributes["roles"];
     assert_eq!(roles.kind, Kind::Set(Box::new(Kind::String)));
+}
+
+#[test]
+fn kept_by_stays_beside_a_key_that_decides_the_requests_again() {
+    let calls = "post /widgets name!,code Widget=id,name
+        get /widgets/{id} - Widget=id,name
+        put /widgets/{id} name! Widget=id,name
+        delete /widgets/{id} - -";
+    let entry = "update: {call: 'PUT /widgets/{id}', body: {name: '{name}', code: '{code}'}}, \
+        attributes: {code: {sensitive: true, kept_by: omission}}";
+    let model = regenerated(None, &document(calls), &mapping(7, entry));
+    let code = &model.resources["acme_widget"].attributes["code"];
+    assert_eq!(code.handling.kept_by, Some(KeptBy::Omission));
 }
 
 #[test]

@@ -68,6 +68,7 @@ pub fn attributes(text: &str) -> Attributes {
                     keeps_imported: true,
                     strictness: Strictness::Similar,
                     kept_by: Some(KeptBy::Omission),
+                    ..Handling::default()
                 },
                 ..attribute(Kind::Integer, Presence::Computed)
             },

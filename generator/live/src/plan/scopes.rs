@@ -28,7 +28,7 @@ pub fn is_optional_scope(resource: &Resource, name: &str) -> bool {
     let operations = &resource.operations;
     let takes = |operation: &Operation| is_parameter(operation, name);
     let is_defaulted =
-        attribute.is(Fact::OptionalDefault) && operations.steps().into_iter().flatten().any(takes);
+        attribute.handling.optional_default && operations.steps().into_iter().flatten().any(takes);
     let accompanies_object = attribute.is(Fact::MappedParameter)
         && takes(&operations.create)
         && operations.read.as_ref().is_some_and(takes)

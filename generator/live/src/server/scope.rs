@@ -204,7 +204,7 @@ fn stays(attribute: &Attribute) -> bool {
     attribute.sent != Sent::Always
         || attribute.replaces
         || attribute.is(Fact::SharedWithParameter)
-        || attribute.is(Fact::OptionalDefault)
+        || attribute.handling.optional_default
 }
 
 /// The text of each occurrence of the parameter: none if it is unset.

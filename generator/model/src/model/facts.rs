@@ -4,8 +4,8 @@
 //! so a model that is read back has the same facts as one that was just lowered. Elsewhere, the strings of a reason are
 //! only printed.
 //!
-//! Some facts carry `data`, which `text` spells and parses, and `queries` looks up. No provider acts on a fact: what
-//! it does is in the fields of the model.
+//! Some facts carry `data`, which `text` spells and parses, and `queries` looks up. What a provider does is in the
+//! fields of the model. Only [`Resource::key`](super::Resource::key) asks facts, to pick the key from the import ID.
 
 pub mod data;
 mod queries;
@@ -61,8 +61,6 @@ facts! {
     FillsParent = "parent.path_parameter",
     RequiredParameter = "parameter.required",
     MappedParameter = "parameter.mapping",
-    /// It defaults to an argument of the provider, and may stay unset without one.
-    OptionalDefault = "provider.optional_parameter",
     /// It fills an optional parameter that says whose objects most operations mean.
     OptionalScope = "provider.optional_scope",
     /// It is a property, and also fills a required query parameter or header.
@@ -116,8 +114,6 @@ facts! {
     ManagedByChildren = "presence.children",
     /// Only the create takes it, and resources of their own change it afterwards.
     ChangedByChildren = "returned.children",
-    /// Removing it resets it, because a follow-up request can.
-    ResetByFollowUp = "removal.follow_up",
     /// The field's attribute gets `handling.maybe_returned`.
     MaybeReturned = "returned.maybe",
     MappedEntry = "mapping.attribute",

@@ -149,6 +149,8 @@ fn migrate_attribute(attribute: &mut Attribute) {
             "sent.back" => handling.sent_back = true,
             "plan.survives_renames" => handling.survives_renames = true,
             "removal.keeps_imported" => handling.keeps_imported = true,
+            "removal.follow_up" => handling.reset_by_follow_up = true,
+            "provider.optional_parameter" => handling.optional_default = true,
             "equality.exact" => handling.strictness = Strictness::Exact,
             "equality.similar" => handling.strictness = Strictness::Similar,
             "sent.kept_by_omission" => handling.kept_by = Some(KeptBy::Omission),

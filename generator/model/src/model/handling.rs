@@ -21,6 +21,12 @@ pub struct Handling {
     /// An imported value takes the place of the documented default.
     #[serde(skip_serializing_if = "is_false")]
     pub keeps_imported: bool,
+    /// Removing it resets it, because a follow-up request can.
+    #[serde(skip_serializing_if = "is_false")]
+    pub reset_by_follow_up: bool,
+    /// It defaults to an argument of the provider, and may stay unset without one.
+    #[serde(skip_serializing_if = "is_false")]
+    pub optional_default: bool,
     #[serde(skip_serializing_if = "is_default")]
     pub strictness: Strictness,
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -55,5 +61,6 @@ impl Attribute {
         handling.sent_back &= !topics.contains(&Topic::SENT);
         handling.survives_renames &= !topics.contains(&Topic::PLAN);
         handling.keeps_imported &= !topics.contains(&Topic::REMOVAL);
+        handling.reset_by_follow_up &= !topics.contains(&Topic::REMOVAL);
     }
 }

@@ -1,6 +1,6 @@
 //! Path parameters, such as `{account_id}`, that the provider block may set for all resources.
 
-use super::{AttributeMap, Fact};
+use super::AttributeMap;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 
@@ -24,7 +24,7 @@ impl AttributeMap {
         for (name, source) in &mut all {
             if self
                 .get(name)
-                .is_some_and(|one| one.is(Fact::OptionalDefault))
+                .is_some_and(|one| one.handling.optional_default)
             {
                 source.push('?');
             }

@@ -24,7 +24,7 @@ impl Attribute {
             Presence::Optional | Presence::OptionalComputed
         );
         let is_sent = self.sent != Sent::Never
-            || self.presence == Presence::OptionalComputed && self.is(super::Fact::ResetByFollowUp);
+            || self.presence == Presence::OptionalComputed && self.handling.reset_by_follow_up;
         let applies = is_optional && self.default.is_none() && !self.write_only && is_sent;
         self.reset.as_ref().filter(|_| applies)
     }

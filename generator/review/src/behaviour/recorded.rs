@@ -13,12 +13,7 @@ use std::mem::take;
 pub type Recorded = Vec<(&'static str, Json)>;
 
 /// The facts that records have as flags, although only tests, pages and `gen import` depend on them.
-const FACTS: [Fact; 4] = [
-    Fact::Key,
-    Fact::OptionalDefault,
-    Fact::ReplacesElement,
-    Fact::ElementKey,
-];
+const FACTS: [Fact; 3] = [Fact::Key, Fact::ReplacesElement, Fact::ElementKey];
 
 pub fn facts(reasons: &[Reason]) -> impl Iterator<Item = (&'static str, Json)> {
     let held = FACTS.into_iter().filter(move |fact| fact.is_among(reasons));
@@ -57,6 +52,8 @@ pub fn take_of_resource(resource: &mut Resource) -> Recorded {
 pub fn take_of_attribute(attribute: &mut Attribute) -> Recorded {
     let handling = &mut attribute.handling;
     let (strictness, kept_by) = (take(&mut handling.strictness), handling.kept_by.take());
+    // The effective `reset` shows it.
+    handling.reset_by_follow_up = false;
     let flags = [
         ("identity.key", take(&mut handling.identifies)),
         ("returned.maybe", take(&mut handling.maybe_returned)),
@@ -66,6 +63,10 @@ pub fn take_of_attribute(attribute: &mut Attribute) -> Recorded {
             take(&mut handling.survives_renames),
         ),
         ("removal.keeps_imported", take(&mut handling.keeps_imported)),
+        (
+            "provider.optional_parameter",
+            take(&mut handling.optional_default),
+        ),
         ("equality.exact", strictness == Strictness::Exact),
         ("equality.similar", strictness == Strictness::Similar),
         ("sent.kept_by_omission", kept_by == Some(KeptBy::Omission)),

@@ -3,6 +3,7 @@
 mod answers;
 mod check;
 mod credentials;
+mod format_4;
 mod instructions;
 mod mutations;
 mod notes;

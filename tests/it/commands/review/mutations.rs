@@ -181,39 +181,26 @@ fn every_field_is_covered_or_cannot_matter() {
 }
 
 #[test]
-fn every_fact_that_reaches_the_runtime_is_covered() {
+fn no_reason_changes_what_the_runtime_gets() {
     let call = json!({"method": "PUT", "path": "/lamp"});
-    let colour = json!({"wire": "colour", "kind": "string", "presence": "optional_computed", "sent": "never", "reset": "server", "reasons": []});
-    let stored = json!({
-        "name": "acme", "registry": "acme/acme", "version": "1.0.0", "title": "Acme",
-        "endpoint": {"default": "", "environment": "ACME_ENDPOINT"},
-        "resources": {"acme_lamp": {
-            "attributes": {"colour": colour},
-            "operations": {"create": call, "update": call},
-            "from_provider": {"colour": "colour"},
-            "import": [],
-            "reasons": [],
-        }},
+    let colour = json!({"presence": "optional_computed", "sent": "never", "reset": "server"});
+    let lamp = json!({
+        "attributes": {"colour": colour},
+        "operations": {"update": call},
+        "from_provider": {"colour": "colour"},
     });
-    let model = read(&stored).expect("a model");
-    let mut effective = BTreeSet::new();
+    let model = lamps(&json!({"resources": {"acme_lamp": lamp}}));
     for fact in Fact::ALL {
-        for owner in [
-            "/resources/acme_lamp",
-            "/resources/acme_lamp/attributes/colour",
-        ] {
-            for data in ["2", "to: .", r#"{"path": "/tasks", "then": 0, "sets": {}}"#] {
-                let mut copy = stored.clone();
-                copy.pointer_mut(owner).expect(owner)["reasons"] = json!([fact.because(data)]);
-                let mutant = read(&copy).expect("a model");
-                if declaration(&model) != declaration(&mutant) {
-                    assert!(is_noticed(&model, &mutant), "{fact:?} at {owner}");
-                    effective.insert(fact.rule());
-                }
-            }
+        for data in ["2", "to: .", r#"{"path": "/tasks", "then": 0, "sets": {}}"#] {
+            let mut mutant = model.clone();
+            let lamp = mutant.resources.get_mut("acme_lamp").expect("a resource");
+            lamp.reasons.push(fact.because(data));
+            let colour = lamp.attributes.get_mut("colour").expect("an attribute");
+            colour.reasons.push(fact.because(data));
+            let stored = read(&json!(mutant)).expect("a model");
+            assert_eq!(declaration(&model), declaration(&stored), "{fact:?}");
         }
     }
-    assert!(effective.len() >= 15, "{effective:?}");
 }
 
 /// A provider with one resource, after the JSON Merge Patch `patch`.

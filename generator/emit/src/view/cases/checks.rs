@@ -167,7 +167,7 @@ fn lookup(resource: &Resource, call: &model::Operation, source: &DataSource) -> 
         // The test's provider block has no default.
         let lacks_default = source.from_provider.contains_key(name)
             && resource.from_provider.contains_key(name)
-            && !argument.is(model::Fact::OptionalDefault);
+            && !argument.handling.optional_default;
         let is_needed = argument.presence == Presence::Required || lacks_default;
         if is_needed && !lookup.arguments.contains_key(name) {
             resource.attributes.get(name)?;

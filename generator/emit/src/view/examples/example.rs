@@ -39,7 +39,7 @@ fn needed_parameters(provider: &model::Provider) -> BTreeSet<&str> {
     let all = resources.chain(sources).flat_map(|(defaults, attributes)| {
         defaults.iter().filter(move |(name, _)| {
             let attribute = attributes.get(name.as_str());
-            attribute.is_some_and(|one| !one.is(model::Fact::OptionalDefault))
+            attribute.is_some_and(|one| !one.handling.optional_default)
         })
     });
     let names = all.map(|(_, source)| source.as_str());

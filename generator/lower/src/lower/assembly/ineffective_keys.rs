@@ -19,7 +19,7 @@ use crate::lower::overrides::renaming;
 use crate::lower::reference::lookup;
 use crate::mapping::Mapping;
 use crate::mapping::keys::{self as table, Block, Trait, Value};
-use crate::model::{self, AttributeMap, Body, Fact, Method, PlanRule, Presence, Provider, Reason};
+use crate::model::{self, AttributeMap, Body, Method, PlanRule, Presence, Provider};
 use crate::source::{Pointer, Position, Tree};
 use std::cell::LazyCell;
 use std::rc::Rc;
@@ -342,7 +342,7 @@ impl Variations<'_> {
 fn normalize(provider: &mut Provider) {
     provider.skipped.retain(|one| !one.deliberate);
     for resource in provider.resources.values_mut() {
-        keep_facts(&mut resource.reasons);
+        resource.reasons.clear();
         normalize_attributes(&mut resource.attributes);
         let operations = &mut resource.operations;
         let unread = operations.then.iter_mut().filter(|then| !then.is_read());
@@ -366,7 +366,7 @@ fn normalize(provider: &mut Provider) {
             .for_each(normalize_request);
     }
     for source in provider.data_sources.values_mut() {
-        keep_facts(&mut source.reasons);
+        source.reasons.clear();
         normalize_attributes(&mut source.attributes);
         normalize_attributes(&mut source.arguments);
         normalize_request(&mut source.read);
@@ -403,7 +403,7 @@ fn normalize_request(call: &mut model::Operation) {
 
 fn normalize_attributes(attributes: &mut AttributeMap) {
     for attribute in attributes.values_mut() {
-        keep_facts(&mut attribute.reasons);
+        attribute.reasons.clear();
         if !presence::may_be_computed(attribute.presence) {
             attribute.plan = PlanRule::AsConfigured;
         }
@@ -415,9 +415,4 @@ fn normalize_attributes(attributes: &mut AttributeMap) {
             normalize_attributes(members);
         }
     }
-}
-
-/// Keeps the one reason that shows on a page.
-fn keep_facts(reasons: &mut Vec<Reason>) {
-    reasons.retain(|reason| reason.is(Fact::ResetByFollowUp));
 }

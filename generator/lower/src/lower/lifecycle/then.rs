@@ -386,9 +386,10 @@ fn take_removal(attribute: &mut Attribute, updated: &Attribute) {
             attribute.reset.get_or_insert(Reset::Server);
         }
         let because = "a follow-up request updates it, so removing it resets it";
+        attribute.handling.reset_by_follow_up = true;
         attribute
             .reasons
-            .push(Fact::ResetByFollowUp.because(because));
+            .push(infer::reason("removal.follow_up", because));
     }
     if let Some((members, others)) = attribute.kind.object_mut().zip(updated.kind.object()) {
         for (name, member) in members.iter_mut() {

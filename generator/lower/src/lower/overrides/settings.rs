@@ -1,5 +1,6 @@
 //! Applies the mapping keys that decide an attribute's presence, default, plan, replacement and sensitivity.
 
+use crate::infer;
 use crate::lower::attribute::presence;
 use crate::lower::decided;
 use crate::mapping::AttributeMapping;
@@ -104,12 +105,13 @@ pub fn set(attribute: &mut Attribute, entry: &AttributeMapping) {
         (attribute.default, attribute.reset) = (None, Some(Reset::Server));
         if attribute.sent == Sent::Never
             && !attribute.replaces
-            && !attribute.is(Fact::ResetByFollowUp)
+            && !attribute.handling.reset_by_follow_up
         {
             let because = "the mapping resets it, in whichever request has it";
+            attribute.handling.reset_by_follow_up = true;
             attribute
                 .reasons
-                .push(Fact::ResetByFollowUp.because(because));
+                .push(infer::reason("removal.follow_up", because));
         }
     }
     match entry.stable {

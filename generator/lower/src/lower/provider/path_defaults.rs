@@ -158,9 +158,11 @@ fn takes_default(attribute: &Attribute, place: ParameterPlace) -> bool {
 fn open(attribute: &mut Attribute, source: &str, presence: Presence) {
     if attribute.presence != Presence::Required {
         (attribute.default, attribute.reset) = (None, None);
-        attribute
-            .reasons
-            .push(Fact::OptionalDefault.because("requests need not have it"));
+        attribute.handling.optional_default = true;
+        attribute.reasons.push(infer::reason(
+            "provider.optional_parameter",
+            "requests need not have it",
+        ));
     }
     attribute.presence = presence;
     if presence == Presence::OptionalComputed {
@@ -270,7 +272,7 @@ fn replace_by_query_scope(resource: &mut Resource) {
         if resource
             .attributes
             .get(name)
-            .is_some_and(|one| one.is(Fact::OptionalDefault) && one.sent == Sent::Never)
+            .is_some_and(|one| one.handling.optional_default && one.sent == Sent::Never)
         {
             arguments.extend(call.iter().flat_map(|call| call.headers.values()));
         }
@@ -281,7 +283,7 @@ fn replace_by_query_scope(resource: &mut Resource) {
         let [in_read, in_update] =
             [&operations.read, &operations.update].map(|call| is_in_query(call, name));
         if attribute.sent == Sent::Never {
-            return has_default && attribute.is(Fact::OptionalDefault) && (in_read || in_update);
+            return has_default && attribute.handling.optional_default && (in_read || in_update);
         }
         // An update addresses the object by its former key, and so can rename it.
         let is_key = attribute.handling.identifies || is_in_identity(operations, name);

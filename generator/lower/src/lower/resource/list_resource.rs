@@ -120,7 +120,7 @@ pub fn bind(
         let attribute = resource.attributes.get(name);
         let filters = wanted.location == Location::Query && attribute.is_some_and(is_plain);
         let is_header_scope =
-            attribute.is_some_and(|one| one.is(Fact::OptionalDefault)) && header_of_read.is_some();
+            attribute.is_some_and(|one| one.handling.optional_default) && header_of_read.is_some();
         let is_scope = (wanted.location == Location::Query || is_header_scope)
             && path_defaults::scope(resource).any(|(own, _)| own == name);
         let constant = parameter::constant(api, wanted).filter(|_| wanted.required && !is_scope);

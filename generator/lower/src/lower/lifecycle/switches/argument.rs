@@ -127,9 +127,10 @@ fn make_configurable(attribute: &mut Attribute, is_removable: bool, leaves_updat
     if is_removable {
         attribute.reset = Some(Reset::Server);
         let because = "a follow-up request sets it to null when it is removed";
+        attribute.handling.reset_by_follow_up = true;
         attribute
             .reasons
-            .push(Fact::ResetByFollowUp.because(because));
+            .push(infer::reason("removal.follow_up", because));
     }
 }
 

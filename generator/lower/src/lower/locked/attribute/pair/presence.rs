@@ -97,7 +97,7 @@ fn keep_optional(pair: Pair<'_>, merged: &mut Attribute) {
     (merged.presence, merged.plan, merged.clear) = (locked.presence, locked.plan, locked.clear);
     (merged.default, merged.reset) = (locked.default.clone(), locked.reset.clone());
     // A follow-up request can reset the value on removal, which the locked attribute may not have known.
-    if inferred.is(Fact::ResetByFollowUp) && locked.presence == inferred.presence {
+    if inferred.handling.reset_by_follow_up && locked.presence == inferred.presence {
         merged.reset = merged.reset.take().or(inferred.reset.clone());
     }
     let is_one_of_variant = merged.is_form();
