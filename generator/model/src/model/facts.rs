@@ -86,7 +86,7 @@ facts! {
     /// An update with a full body sends it back.
     Echoed = "sent.echoed",
     /// The field's attribute gets `handling.sent_back`.
-    SentBack = "sent.back",
+    FieldSentBack = "sent.back",
     /// It explains `writes.read_only`.
     ReadOnlyProperties = "update.read_only",
     /// It explains one of `polls`.
@@ -115,7 +115,7 @@ facts! {
     /// Only the create takes it, and resources of their own change it afterwards.
     ChangedByChildren = "returned.children",
     /// The field's attribute gets `handling.maybe_returned`.
-    MaybeReturned = "returned.maybe",
+    FieldMaybeReturned = "returned.maybe",
     MappedEntry = "mapping.attribute",
     MappedByRule = "mapping.rule",
     /// The mapping has the description of a resource or a data source.

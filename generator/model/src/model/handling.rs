@@ -1,6 +1,6 @@
 //! How the provider treats an attribute beyond its type, presence and location. Most attributes have none of this.
 
-use super::{Attribute, Topic, is_default, is_false};
+use super::{Attribute, Fact, Topic, is_default, is_false};
 use serde::{Deserialize, Serialize};
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -54,6 +54,11 @@ pub enum KeptBy {
 }
 
 impl Attribute {
+    pub fn send_back(&mut self, because: &str) {
+        self.handling.sent_back = true;
+        self.reasons.push(Fact::FieldSentBack.because(because));
+    }
+
     /// For a pass that decides `topics` again: removes their reasons, and the handling that followed from the old decision.
     pub fn redecide(&mut self, topics: &[Topic]) {
         Topic::retract(topics, &mut self.reasons);

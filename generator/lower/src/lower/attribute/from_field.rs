@@ -93,8 +93,8 @@ pub fn lower(
     }
     if !field.reasons.is_empty() {
         attribute.reasons.extend_from_slice(&field.reasons);
-        attribute.handling.sent_back = Fact::SentBack.is_among(&field.reasons);
-        attribute.handling.maybe_returned = Fact::MaybeReturned.is_among(&field.reasons);
+        attribute.handling.sent_back = Fact::FieldSentBack.is_among(&field.reasons);
+        attribute.handling.maybe_returned = Fact::FieldMaybeReturned.is_among(&field.reasons);
     }
     if has_borrowed_description(api, scope, &attribute) {
         let because = "its description is that of the schema that it refers to";

@@ -1,9 +1,10 @@
 //! Assumes a schema for a read response that is documented as a free-form object: it may return what the requests send.
 
+use crate::infer;
 use crate::infer::keywords::choice;
 use crate::lower::field::per_body::Shapes;
 use crate::lower::field::{compatibility, secrets};
-use crate::model::{AttributeMap, Fact, Returned};
+use crate::model::{AttributeMap, Returned};
 use crate::openapi::{Api, Object, Property, Schema, Shape};
 use std::rc::Rc;
 
@@ -56,6 +57,8 @@ pub fn mark(attributes: &mut AttributeMap) {
     for attribute in arguments {
         let because = "the read's response is not described, so it may or may not have it";
         attribute.handling.maybe_returned = true;
-        attribute.reasons.push(Fact::MaybeReturned.because(because));
+        attribute
+            .reasons
+            .push(infer::reason("returned.maybe", because));
     }
 }

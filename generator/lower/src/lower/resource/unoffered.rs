@@ -8,6 +8,7 @@ use crate::fit::body::{Body, is_sent, request_pointer};
 use crate::infer::{json_pointer, server_words};
 use crate::lexicon::values;
 use crate::lower::context::Context;
+use crate::lower::decided::{self, Aspect};
 use crate::lower::field::conventions::only_describes;
 use crate::model::{self, Attribute, AttributeMap, Fact, Kind, Presence, Resource, Returned, Sent};
 use crate::naming;
@@ -140,7 +141,7 @@ fn mark_taken(api: &Api, attributes: &mut AttributeMap, place: &Place, is_replac
             && !is_key
             && let Some(because) = why_guarded(attribute)
         {
-            attribute.reasons.push(Fact::SentBack.because(because));
+            attribute.send_back(because);
         }
     }
 }
@@ -148,13 +149,13 @@ fn mark_taken(api: &Api, attributes: &mut AttributeMap, place: &Place, is_replac
 /// What the runtime does for an attribute that the update takes and omits. `None` if the mapping has not caused that, since
 /// inference decides it for the values that it leaves to the server.
 fn why_guarded(attribute: &Attribute) -> Option<&'static str> {
-    if !attribute.is_mapped() || attribute.is(Fact::SentBack) || attribute.is(Fact::Echoed) {
+    let is_guarded = attribute.handling.sent_back || attribute.is(Fact::Echoed);
+    if is_guarded || !decided::on_attribute(attribute, Aspect::Any) {
         return None;
     }
     if attribute.presence == Presence::Computed {
         // The result of an expression is not what the server has.
-        let is_as_stored =
-            attribute.returned == Returned::Always && !attribute.is(Fact::Expression);
+        let is_as_stored = attribute.returned == Returned::Always && !attribute.has_expression();
         return is_as_stored.then_some("the update takes it, and so sends it as the server has it");
     }
     let is_secret = attribute.sensitive && attribute.kind == Kind::String;
@@ -174,8 +175,7 @@ fn mark(attributes: &mut AttributeMap, address: &[String]) {
     } else if !attribute.handling.sent_back {
         let because =
             "an update sends the other properties of each reference as the server has them";
-        attribute.handling.sent_back = true;
-        attribute.reasons.push(Fact::SentBack.because(because));
+        attribute.send_back(because);
     }
 }
 

@@ -59,7 +59,7 @@ pub(super) fn withhold(table: &mut Table<'_>) {
         row.note(fact.rule(), because);
         // The update sends the value as a fresh read has it, and not as the state has it.
         if fact == Fact::Echoed && was_in_update && table.site.withholds_server_values {
-            row.note(Fact::SentBack.rule(), super::server_values::SENT_BACK);
+            row.note(Fact::FieldSentBack.rule(), super::server_values::SENT_BACK);
         }
     }
     if object.is_kubernetes && table.site.is_root {

@@ -22,7 +22,7 @@ pub fn assume(table: &mut Table<'_>) {
         *read = read.changed(api, &label, |schema| schema.shape = sent.shape.clone());
         row.refresh(api);
         let because = "responses do not describe it, so they may or may not have its members";
-        row.note(Fact::MaybeReturned.rule(), because);
+        row.note(Fact::FieldMaybeReturned.rule(), because);
     }
 }
 

@@ -149,8 +149,7 @@ impl FollowUps<'_> {
         }
         if is_updated {
             let because = "an update with a full body sends the elements as the server has them";
-            list.handling.sent_back = true;
-            list.reasons.push(Fact::SentBack.because(because));
+            list.send_back(because);
         }
     }
 }

@@ -5,8 +5,7 @@ use crate::infer;
 use crate::lower::field::per_body::Shapes;
 use crate::lower::lifecycle::stated_update;
 use crate::model::{
-    Attribute, Clear, Fact, Kind, PlanRule, Presence, Reset, Resource, Sent, Switched, Topic,
-    Validator,
+    Attribute, Clear, Kind, PlanRule, Presence, Reset, Resource, Sent, Switched, Topic, Validator,
 };
 use crate::openapi::Api;
 
@@ -57,8 +56,7 @@ pub(super) fn make(api: &Api, shapes: &Shapes, address: &str, resource: &mut Res
     attribute.reasons.extend(reasons);
     if is_updated && is_in_update && !attribute.handling.sent_back {
         let because = "the update's body has it too, as the server has it";
-        attribute.handling.sent_back = true;
-        attribute.reasons.push(Fact::SentBack.because(because));
+        attribute.send_back(because);
     }
     if !takes_any {
         offer(constants, attribute);

@@ -71,7 +71,7 @@ fn keep_in_updates(row: &mut Row, is_root: bool) {
     // A newer version than that of the plan would let the update overwrite the changes of others.
     let is_own_version = is_root && is_version;
     if !is_own_version {
-        row.note(Fact::SentBack.rule(), SENT_BACK);
+        row.note(Fact::FieldSentBack.rule(), SENT_BACK);
     }
 }
 
