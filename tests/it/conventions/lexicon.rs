@@ -15,16 +15,7 @@ const SYNTAX: [(&str, &[(&str, &str)]); 4] = [
         &[
             ("evolve/diff/beside.rs", "KINDS"),
             ("evolve/diff/structure.rs", "BY_ATTRIBUTE"),
-            (
-                "lower/assembly/used_keys.rs",
-                "OF_ARGUMENTS OF_OPTIONAL_ARGUMENTS",
-            ),
             ("lower/lifecycle/hooks.rs", "ATTRIBUTE_HOOKS"),
-            ("lower/locked/entry/changed.rs", "RESHAPING REQUEST_KEYS"),
-            (
-                "lower/locked/entry/digests.rs",
-                "RECORDED WRITE_KEYS OPERATION_KEYS",
-            ),
             ("lower/provider/authentication/mapped/login/mod.rs", "USER"),
             ("replay/references.rs", "HOOKS"),
         ],

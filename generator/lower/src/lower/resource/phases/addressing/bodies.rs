@@ -90,8 +90,11 @@ impl Addressing<'_> {
     ) {
         let pointer = json_pointer::normalize(&call.wraps);
         let is_in_body = |(property, name): &Slot| {
-            let attribute = attributes.get(name).filter(|one| one.sent != Sent::Never);
-            attribute.is_some_and(|one| one.request_property() == *property)
+            attributes.get(name).is_some_and(|one| {
+                one.presence.is_argument()
+                    && one.sent != Sent::Never
+                    && one.request_property() == *property
+            })
         };
         let mut slots = self.at_root(delete, call);
         if pointer.is_empty() {
