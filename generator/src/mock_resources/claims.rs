@@ -110,13 +110,7 @@ fn of_entry(resource: &Resource, entry: &ResourceMapping) -> Vec<Claim> {
     }
     let parts = &entry.parts;
     if !(entry.then.is_empty() && parts.reads.is_empty() && parts.members.is_empty()) {
-        claims.extend(
-            resource
-                .operations
-                .then
-                .iter()
-                .flat_map(|then| further(resource, then)),
-        );
+        claims.extend(resource.operations.then.iter().flat_map(further));
     }
     claims
 }
@@ -360,7 +354,7 @@ fn of_task(resource: &Resource, wait: &Wait, url: Location, done: State) -> Vec<
     announcement.into_iter().chain(task).collect()
 }
 
-fn further(resource: &Resource, then: &Then) -> Vec<Claim> {
+fn further(then: &Then) -> Vec<Claim> {
     let call = then.call.call();
     let about = |key: &str, effect: &str, address: &str| Claim {
         attribute: Some(address.to_owned()),

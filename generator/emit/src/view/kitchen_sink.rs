@@ -60,16 +60,7 @@ pub fn attributes(text: &str) -> Attributes {
             Attribute {
                 plan: PlanRule::KeepsPriorValue,
                 wire: text.to_owned(),
-                handling: Handling {
-                    identifies: true,
-                    maybe_returned: true,
-                    sent_back: true,
-                    survives_renames: true,
-                    keeps_imported: true,
-                    strictness: Strictness::Similar,
-                    kept_by: Some(KeptBy::Omission),
-                    ..Handling::default()
-                },
+                handling: plain::handling(),
                 ..attribute(Kind::Integer, Presence::Computed)
             },
         ),
@@ -338,7 +329,7 @@ pub fn provider(text: &str) -> Provider {
         },
         refreshes_from_list: true,
         jq: [("from".to_owned(), text.to_owned())].into(),
-        reasons: vec![ Reason {
+        reasons: vec![Reason {
             rule: "text".to_owned(),
             because: text.to_owned(),
         }],

@@ -1,6 +1,6 @@
 //! Decides which resources can be refreshed from one shared list request, instead of one read for each object.
 
-use super::{IfMatch, Method, Operation, Resource};
+use super::{IfMatch, Method, Operation, Resource, Then};
 
 impl Resource {
     /// The list operation, if a `list` block can supply its parents, which excludes `metadata.namespace`.
@@ -23,7 +23,7 @@ impl Resource {
             Some("its read or its list is not a `GET`")
         } else if !self.hooks.is_empty() {
             Some("it has hooks")
-        } else if operations.then.iter().any(|then| then.is_read()) {
+        } else if operations.then.iter().any(Then::is_read) {
             Some("it has further reads")
         } else if writes.any(|one| matches!(one.if_match, Some(IfMatch::Known | IfMatch::Needed))) {
             Some("its writes need the `ETag` of a read")

@@ -178,7 +178,7 @@ impl<'a> Message<'a> {
         let mut message = Self {
             role,
             call,
-            supplied: own.map_or(&[], model::Then::supplied),
+            supplied: own.map_or(&[][..], model::Then::supplied),
             object: Body::default(),
             template: None,
             element: None,

@@ -91,3 +91,17 @@ pub fn constraints(text: &str) -> Vec<crate::model::Constraint> {
         at: "email".to_owned(),
     }]
 }
+
+/// All that the runtime gets together.
+pub(super) fn handling() -> Handling {
+    Handling {
+        identifies: true,
+        maybe_returned: true,
+        sent_back: true,
+        survives_renames: true,
+        keeps_imported: true,
+        strictness: Strictness::Similar,
+        kept_by: Some(KeptBy::Omission),
+        ..Handling::default()
+    }
+}

@@ -52,14 +52,9 @@ pub fn lower(subject: Subject<'_>, shapes: &Shapes, resource: &mut Resource, sin
     };
     let switched = addresses(entry, &resource.attributes);
     // The mapping's requests come first, in its order.
-    let stated = Vec::from_iter(
-        entry
-            .then
-            .iter()
-            .take(resource.operations.then.len())
-            .enumerate(),
-    );
-    for &(index, stated) in &stated {
+    let count = resource.operations.then.len();
+    let requests = entry.then.iter().take(count).enumerate();
+    for (index, stated) in requests.clone() {
         let then = &resource.operations.then[index];
         let mut switch = as_stated(entry, stated, &resource.attributes, sink);
         if !then.when.is_of_deletion() {
@@ -69,7 +64,7 @@ pub fn lower(subject: Subject<'_>, shapes: &Shapes, resource: &mut Resource, sin
             resource.operations.then[index].role = ThenRole::Switch(switch);
         }
     }
-    for &(index, stated) in &stated {
+    for (index, stated) in requests {
         let states_requirements = entry
             .switch_of(stated)
             .is_some_and(|one| one.requires.is_some());
