@@ -10,6 +10,7 @@ use crate::wire::request::{
     Decision, Effect, Payload, RewrittenSecrets, SecretValues, address, carries_nested, encoded,
 };
 use std::collections::BTreeSet;
+use tfsdk::Value;
 
 /// A shorter result, such as the length of a secret, would mask unrelated parts of messages.
 const SHORTEST_FORM: usize = 4;
@@ -55,13 +56,15 @@ impl Probe<'_> {
         for secret in unchanged {
             let without = (self.build)(Some(&decision.without(&secret)), None);
             let is_decided = !without.is_ok_and(|without| without == plain);
-            match (is_decided, probe.has(&payload, &secret)) {
-                (false, true) => found.added.insert(secret),
-                (true, false) if !probe.is_in_place(operation, [&plain, &payload], &secret) => {
-                    found.omitted.insert(secret)
+            if !is_decided {
+                // An expression may fail without the secret, although the request lacks it in the end.
+                let with_another = probe.replacing(&secret, another_secret);
+                if !with_another.is_ok_and(|other| other == payload) {
+                    found.added.insert(secret);
                 }
-                _ => continue,
-            };
+            } else if !probe.has(&payload, &secret) && !probe.is_in_place(operation, [&plain, &payload], &secret) {
+                found.omitted.insert(secret);
+            }
         }
         found
     }
@@ -132,15 +135,23 @@ impl Probe<'_> {
     }
 
     fn without(self, address: &str) -> Result<Payload, Failure> {
+        self.replacing(address, |_| Value::Null)
+    }
+
+    fn replacing(self, address: &str, new: fn(&Value) -> Value) -> Result<Payload, Failure> {
         let [config, plan, prior] = self.transforms.known.values().map(|object| {
             let mut object = object.clone();
-            places::clear(&mut object, address);
+            places::replace(&mut object, address, new);
             object
         });
         let known = Known::nothing().config(&config).plan(&plan).prior(&prior);
-        let decision = self.decision.map(|decision| decision.without(address));
+        let decision = self.decision.map(|decision| decision.replacing(address, new));
         (self.build)(decision.as_ref(), Some(self.transforms.knowing(known)))
     }
+}
+
+fn another_secret(secret: &Value) -> Value {
+    secret.as_str().map_or(Value::Null, |text| Value::string(format!("1{text}1")))
 }
 
 fn addresses(secrets: SecretValues) -> BTreeSet<String> {

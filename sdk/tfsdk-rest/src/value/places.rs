@@ -159,16 +159,21 @@ pub(crate) fn set(object: &mut Json, place: &str, value: Option<Json>) {
 
 /// Sets the attribute at the dotted `address` to null, in each element of the collections on the way.
 pub(crate) fn clear(value: &mut Value, address: &str) {
+    replace(value, address, |_| Value::Null);
+}
+
+/// Like [`clear`], with the `new` value for each old one.
+pub(crate) fn replace(value: &mut Value, address: &str, new: fn(&Value) -> Value) {
     let (name, rest) = address.split_once('.').unwrap_or((address, ""));
     match value {
         Value::Object(members) => match members.get_mut(name) {
-            Some(member) if rest.is_empty() => *member = Value::Null,
-            Some(member) => clear(member, rest),
+            Some(member) if rest.is_empty() => *member = new(member),
+            Some(member) => replace(member, rest, new),
             None => {}
         },
-        Value::Map(entries) => entries.values_mut().for_each(|entry| clear(entry, address)),
+        Value::Map(entries) => entries.values_mut().for_each(|entry| replace(entry, address, new)),
         // A set keeps its order, so that nothing else changes in a request.
-        Value::List(all) | Value::Set(all) => all.iter_mut().for_each(|item| clear(item, address)),
+        Value::List(all) | Value::Set(all) => all.iter_mut().for_each(|item| replace(item, address, new)),
         _ => {}
     }
 }

@@ -9,7 +9,7 @@
 //! ```
 
 use super::lists::repeats_map_key;
-use super::node::Node;
+use super::node::{Node, Step};
 use super::spelling::{has_same_letters, includes, parsed};
 use super::{Carried, Comparison};
 use crate::convergence::findings::Significance;
@@ -22,8 +22,9 @@ use tfsdk::Value;
 impl Comparison<'_> {
     /// For a value in whose place the server has `found`.
     pub(super) fn significance_of_drift(&self, node: &Node<'_>, found: &Value) -> Significance {
-        let is_kept_by_plan = node.expected == node.prior;
-        let is_left_to_server = is_computed(node) || (is_kept_by_plan && node.config.is_null());
+        let tracked = with_history(node);
+        let is_kept_by_plan = tracked.expected == tracked.prior;
+        let is_left_to_server = is_computed(node) || (is_kept_by_plan && tracked.config.is_null());
         // Reads may show a digest, which nothing can compare with the secret.
         let may_be_digest = node.within.secret
             && !is_empty(found)
@@ -50,6 +51,14 @@ impl Comparison<'_> {
         };
         let name = node.outermost().name;
         contested.contains(name) || (node.within.omitted && !intact.contains(name))
+    }
+}
+
+/// `node`, or its list if it is a plain element, which has no configuration or prior value of its own.
+fn with_history<'n, 'a>(node: &'n Node<'a>) -> &'n Node<'a> {
+    match node.parent {
+        Some((list, Step::Index(_))) if node.kind.members().is_empty() => with_history(list),
+        _ => node,
     }
 }
 

@@ -37,6 +37,22 @@ pub(crate) fn spare_unchanged(write: Write<'_>, decision: &mut Decision) {
     decision.spare(names);
 }
 
+/// Gives an expression that sees the unchanged arguments, and so may send them, the values that others have set since the plan.
+pub(crate) fn hold_changes_of_others(write: Write<'_>, decision: &mut Decision) {
+    let transforms = write.exchange.transforms;
+    if !transforms.is_some_and(|transforms| transforms.sees_unchanged(write.operation)) {
+        return;
+    }
+    let before = before::before_writes(write.resource, write.exchange);
+    let in_body = decision.replaced_by(write.operation);
+    for attribute in write::in_body(write.resource.declaration, write.operation) {
+        let is_in_body = in_body.iter().any(|one| one.name == attribute.name);
+        if !is_in_body && before.has_drifted(attribute.name) {
+            decision.hold(attribute.name, member(&before.state, attribute.name));
+        }
+    }
+}
+
 /// Whether the body replaces a shared collection (`own: listed`), also after its unchanged arguments are taken out.
 pub(crate) fn sends_shared_collection(write: Write<'_>) -> bool {
     let (declaration, operation) = (write.resource.declaration, write.operation);

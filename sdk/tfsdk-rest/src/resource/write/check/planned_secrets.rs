@@ -143,13 +143,11 @@ fn planned_write(
 fn may_lack_secret(write: Write<'_>) -> bool {
     let (resource, operation, decision) = (write.resource, write.operation, write.decision);
     let object = Kind::Object(decision.attributes);
-    let is_rewritten = write
-        .exchange
-        .transforms
-        .is_some_and(|all| all.rewrites(operation));
-    // Only the finished body shows which secrets an expression leaves out, and only the read which other elements there are.
-    let is_opaque = is_rewritten || resource.declaration.binding.element.is_some();
-    if is_opaque && object.has(is_tracked) {
+    // Only the read shows which other elements there are.
+    if resource.declaration.binding.element.is_some() && object.has(is_tracked) {
+        return true;
+    }
+    if rewrites_secret(write) {
         return true;
     }
     if View::of(operation) == View::Whole && object.has(is_set_apart) {
@@ -192,4 +190,14 @@ fn may_lack_secret(write: Write<'_>) -> bool {
             DESCEND
         });
     may_lack
+}
+
+/// Whether the request replaces a secret, and passes an expression. Only its finished body shows whether it has that secret.
+fn rewrites_secret(write: Write<'_>) -> bool {
+    let (operation, transforms) = (write.operation, write.exchange.transforms);
+    let has_secret = |one: &Attribute| match View::of(operation) {
+        View::Whole => is_tracked(one) || one.kind.has(is_tracked),
+        View::Top | View::Merge => one.kind.has(is_tracked),
+    };
+    transforms.is_some_and(|all| all.rewrites(operation)) && write.decision.replaced_by(operation).into_iter().any(has_secret)
 }

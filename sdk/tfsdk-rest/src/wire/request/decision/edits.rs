@@ -142,16 +142,21 @@ impl Decision {
 
     /// A copy in which the attribute at `address` neither has nor had a value.
     pub(crate) fn without(&self, address: &str) -> Self {
+        self.replacing(address, |_| Value::Null)
+    }
+
+    /// A copy in which the attribute at `address` has and had the `new` value for each old one.
+    pub(crate) fn replacing(&self, address: &str, new: fn(&Value) -> Value) -> Self {
         let mut copy = self.clone();
         for config in copy.aligned.iter_mut().chain([&mut copy.config]) {
-            places::clear(Arc::make_mut(config), address);
+            places::replace(Arc::make_mut(config), address, new);
         }
         for object in copy.sides_mut() {
-            places::clear(object, address);
+            places::replace(object, address, new);
         }
         if let Some((element, (_, member))) = copy.element.as_mut().zip(address.split_once('.')) {
             let element = Arc::make_mut(element);
-            element.decision = element.decision.without(member);
+            element.decision = element.decision.replacing(member, new);
         }
         copy
     }
