@@ -284,9 +284,13 @@ async fn an_update_keeps_ignored_entries_and_others_that_the_server_fills_in() {
                 api.converges(&json!({"name": name})).await;
                 assert_eq!(sorted(api.first()["labels"].clone()), filled());
             }
-            api.apply(&json!({"name": "y", "labels": labels(&["team=a"])})).await;
+            api.apply(&json!({"name": "y", "labels": labels(&["team=a"])}))
+                .await;
             let stored = api.first()["labels"].to_string();
-            assert!(stored.contains("scan/at") && stored.contains("team"), "{stored}");
+            assert!(
+                stored.contains("scan/at") && stored.contains("team"),
+                "{stored}"
+            );
         }
     }
 }

@@ -182,11 +182,17 @@ async fn the_digest_of_a_sibling_is_not_sent_back_as_its_secret() {
         let plan = plan.await;
         if fact.is_empty() {
             let error = plan.unwrap_err().to_string();
-            assert!(error.contains("may erase a secret"), "{is_recorded}: {error}");
+            assert!(
+                error.contains("may erase a secret"),
+                "{is_recorded}: {error}"
+            );
             assert_eq!(api.first()["rules"][0]["password"], "5f4dcc3b");
             continue;
         }
-        api.core.apply_plan(&plan.unwrap(), config("new")).await.unwrap();
+        api.core
+            .apply_plan(&plan.unwrap(), config("new"))
+            .await
+            .unwrap();
         let rules = api.first()["rules"].clone();
         assert_eq!(rules[0]["password"], "kept");
         assert_eq!(rules[1]["filler"], "new");

@@ -62,7 +62,9 @@ impl Probe<'_> {
                 if !with_another.is_ok_and(|other| other == payload) {
                     found.added.insert(secret);
                 }
-            } else if !probe.has(&payload, &secret) && !probe.is_in_place(operation, [&plain, &payload], &secret) {
+            } else if !probe.has(&payload, &secret)
+                && !probe.is_in_place(operation, [&plain, &payload], &secret)
+            {
                 found.omitted.insert(secret);
             }
         }
@@ -145,13 +147,17 @@ impl Probe<'_> {
             object
         });
         let known = Known::nothing().config(&config).plan(&plan).prior(&prior);
-        let decision = self.decision.map(|decision| decision.replacing(address, new));
+        let decision = self
+            .decision
+            .map(|decision| decision.replacing(address, new));
         (self.build)(decision.as_ref(), Some(self.transforms.knowing(known)))
     }
 }
 
 fn another_secret(secret: &Value) -> Value {
-    secret.as_str().map_or(Value::Null, |text| Value::string(format!("1{text}1")))
+    secret
+        .as_str()
+        .map_or(Value::Null, |text| Value::string(format!("1{text}1")))
 }
 
 fn addresses(secrets: SecretValues) -> BTreeSet<String> {

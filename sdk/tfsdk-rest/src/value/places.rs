@@ -171,9 +171,13 @@ pub(crate) fn replace(value: &mut Value, address: &str, new: fn(&Value) -> Value
             Some(member) => replace(member, rest, new),
             None => {}
         },
-        Value::Map(entries) => entries.values_mut().for_each(|entry| replace(entry, address, new)),
+        Value::Map(entries) => entries
+            .values_mut()
+            .for_each(|entry| replace(entry, address, new)),
         // A set keeps its order, so that nothing else changes in a request.
-        Value::List(all) | Value::Set(all) => all.iter_mut().for_each(|item| replace(item, address, new)),
+        Value::List(all) | Value::Set(all) => {
+            all.iter_mut().for_each(|item| replace(item, address, new))
+        }
         _ => {}
     }
 }

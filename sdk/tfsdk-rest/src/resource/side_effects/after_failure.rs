@@ -1,46 +1,16 @@
 //! Warns of unplanned changes if an update has ended without the comparison of `unplanned`: it has failed or was
-//! interrupted, or the resource has no read.
-//!
-//! | Function | Evidence | Example |
-//! | --- | --- | --- |
-//! | `warn_of_rounded` | One more read | 1500 MB have become 1000, and the attribute says 1 GB for both |
-//! | `warn_of_reset` | The last response | It has another `color`, which is not configured |
+//! interrupted. The evidence is the last response, which may have another `color` although that is not configured.
 
-use super::unplanned::{hidden_by_conversions, warn_of_each};
+use super::unplanned::warn_of_each;
 use crate::convergence::unconfigured;
 use crate::exchange::Exchange;
+use crate::resource::RestResource;
 use crate::resource::preserve::before;
 use crate::resource::state::settle;
-use crate::resource::{RestResource, read};
 use crate::value::{member, projection};
 use crate::wire::request::Content;
 use crate::wire::response;
-use tfsdk::{Diagnostics, Value};
-
-/// Reads the object, and warns of the changes that a conversion would hide from every later plan. That needs a resource
-/// with expressions or hooks (`transforms`), and a baseline to compare with.
-pub(crate) async fn warn_of_rounded(
-    resource: &RestResource,
-    exchange: &Exchange<'_>,
-    known: &Value,
-    diagnostics: &mut Diagnostics,
-) {
-    let has_baseline = exchange.pre_read().baseline().is_some();
-    if exchange.transforms.is_none() || !has_baseline || was_compared(exchange) {
-        return;
-    }
-    // The state does not get this read, so it must not get its ETag.
-    let etag = resource.private.etag();
-    let read = read::fetch_main(resource.declaration, exchange, known).await;
-    resource.private.get().etag = etag;
-    // The exchange keeps the JSON of that read, and `hidden_by_conversions` takes it from there.
-    if let Ok(Some(_)) = read {
-        warn_of_each(
-            hidden_by_conversions(resource.declaration, exchange),
-            diagnostics,
-        );
-    }
-}
+use tfsdk::Diagnostics;
 
 /// Names the unconfigured values that the last response shows as changed.
 pub(crate) fn warn_of_reset(
@@ -50,7 +20,7 @@ pub(crate) fn warn_of_reset(
     diagnostics: &mut Diagnostics,
 ) {
     let (declaration, attributes) = (resource.declaration, resource.declaration.attributes);
-    if was_compared(exchange) {
+    if exchange.concurrent_changes().is_reported() {
         return;
     }
     let Some(json) = exchange.written_json() else {
@@ -75,9 +45,4 @@ pub(crate) fn warn_of_reset(
         &after,
     );
     warn_of_each(changes, diagnostics);
-}
-
-/// Whether the update has come as far as `unplanned`, which has then given these warnings.
-fn was_compared(exchange: &Exchange<'_>) -> bool {
-    exchange.concurrent_changes().is_reported()
 }

@@ -44,13 +44,6 @@ pub(super) async fn complete_state(
         Box::pin(rename::follow_doubtful_rename(update, state)).await;
     }
     if ledger.has_written() {
-        Box::pin(after_failure::warn_of_rounded(
-            resource,
-            exchange,
-            state,
-            diagnostics,
-        ))
-        .await;
         after_failure::warn_of_reset(resource, exchange, content, diagnostics);
         Box::pin(erased::warn_of_erased(
             resource,

@@ -199,5 +199,10 @@ fn rewrites_secret(write: Write<'_>) -> bool {
         View::Whole => is_tracked(one) || one.kind.has(is_tracked),
         View::Top | View::Merge => one.kind.has(is_tracked),
     };
-    transforms.is_some_and(|all| all.rewrites(operation)) && write.decision.replaced_by(operation).into_iter().any(has_secret)
+    transforms.is_some_and(|all| all.rewrites(operation))
+        && write
+            .decision
+            .replaced_by(operation)
+            .into_iter()
+            .any(has_secret)
 }
