@@ -88,6 +88,9 @@ resources:
     import:
     - id
     on_destroy: delete
+    writes:
+      read_only:
+      - /details/origin
     schema_version: 0
     reasons:
     - rule: group.item

@@ -132,6 +132,8 @@ resources:
         returned: always
         reset: server
         equality: exact
+        handling:
+          reset_by_follow_up: true
         reasons:
         - rule: presence.derived
           because: it is optional in requests, and responses mark it read-only

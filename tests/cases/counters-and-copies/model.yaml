@@ -211,6 +211,10 @@ resources:
     import:
     - id
     on_destroy: delete
+    writes:
+      read_only:
+      - /num_weeds
+      - /plant_count
     schema_version: 0
     reasons:
     - rule: group.item
@@ -425,6 +429,9 @@ resources:
     import:
     - id
     on_destroy: delete
+    writes:
+      read_only:
+      - /roof
     schema_version: 0
     reasons:
     - rule: group.item

@@ -1,10 +1,3 @@
-# warning[G311]: `{id}` of `/beds/{id}` is in neither the request nor the response of `POST /beds`, so a new `bed` cannot be identified
-#  --> openapi.yaml:6:5
-#   |
-# 6 |     post:
-#   |     ^^^^ its response has no `{id}`
-#   |
-#   = help: set `id` to an attribute, a header or a property path of the response, or name a list that returns the object under `find`
 name: garden
 registry: acme/garden
 version: 0.1.0

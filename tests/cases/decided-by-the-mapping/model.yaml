@@ -17,11 +17,15 @@ resources:
         sent: always
         returned: always
         equality: exact
+        handling:
+          sent_back: true
         reasons:
         - rule: removal.clears
           because: it is empty unless it is configured, so removing it clears it
         - rule: mapping.attribute
           because: the mapping sets `computed`, `volatile`
+        - rule: sent.back
+          because: the update takes it, and so sends it as the server has it
       id:
         wire: id
         kind: string

@@ -194,6 +194,9 @@ resources:
     import:
     - id
     on_destroy: delete
+    writes:
+      read_only:
+      - /user
     schema_version: 0
     doubts:
     - rule: read.partial

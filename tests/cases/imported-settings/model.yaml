@@ -122,6 +122,8 @@ resources:
           to:
             number: '8'
         equality: exact
+        handling:
+          keeps_imported: true
         description: The API's default is `8`.
         reasons:
         - rule: presence.server_default

@@ -80,6 +80,9 @@ resources:
     import:
     - id
     on_destroy: delete
+    writes:
+      read_only:
+      - /_links
     schema_version: 0
     reasons:
     - rule: group.item

@@ -58,6 +58,7 @@ resources:
         body: by_method
       then:
       - when: either
+        role: member
         call:
           method: POST
           path: /crews/{name}/sailors
@@ -66,6 +67,7 @@ resources:
           body:
             fixed: '{"sailors":["{sailors.added}"]}'
       - when: either
+        role: member
         call:
           method: DELETE
           path: /crews/{name}/sailors

@@ -46,6 +46,8 @@ resources:
         sent: always
         returned: always
         equality: exact
+        handling:
+          identifies: true
         reasons:
         - rule: presence.optional_in_answer
           because: it is optional in requests, and responses return the server's value if it is omitted

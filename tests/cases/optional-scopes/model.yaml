@@ -50,6 +50,8 @@ resources:
         sent: never
         returned: never
         equality: exact
+        handling:
+          optional_default: true
         description: The team that owns the object. Defaults to the provider's `team_id`.
         reasons:
         - rule: provider.optional_scope
@@ -67,6 +69,8 @@ resources:
         sent: never
         returned: never
         equality: exact
+        handling:
+          optional_default: true
         description: Defaults to the provider's `x_tenant`.
         reasons:
         - rule: provider.optional_scope
@@ -218,6 +222,8 @@ resources:
         sent: never
         returned: never
         equality: exact
+        handling:
+          optional_default: true
         description: Defaults to the provider's `team_id`.
         reasons:
         - rule: provider.optional_scope
@@ -323,6 +329,8 @@ data_sources:
         sent: never
         returned: never
         equality: exact
+        handling:
+          optional_default: true
         description: The team that owns the object. Defaults to the provider's `team_id`.
         reasons:
         - rule: provider.optional_parameter
@@ -335,6 +343,8 @@ data_sources:
         sent: never
         returned: never
         equality: exact
+        handling:
+          optional_default: true
         description: Defaults to the provider's `x_tenant`.
         reasons:
         - rule: provider.optional_parameter
@@ -403,6 +413,8 @@ data_sources:
         sent: never
         returned: never
         equality: exact
+        handling:
+          optional_default: true
         description: The team that owns the object. Defaults to the provider's `team_id`.
         reasons:
         - rule: provider.optional_parameter
@@ -417,6 +429,8 @@ data_sources:
         sent: never
         returned: never
         equality: exact
+        handling:
+          optional_default: true
         description: Defaults to the provider's `x_tenant`.
         reasons:
         - rule: provider.optional_parameter
@@ -491,6 +505,8 @@ data_sources:
         sent: never
         returned: never
         equality: exact
+        handling:
+          optional_default: true
         description: Defaults to the provider's `team_id`.
         reasons:
         - rule: provider.optional_parameter

@@ -175,6 +175,8 @@ resources:
         returned: always
         reset: empty
         equality: exact
+        handling:
+          sent_back: true
         reasons:
         - rule: removal.clears
           because: it is empty unless it is configured, so removing it clears it
@@ -196,6 +198,8 @@ resources:
         returned: always
         reset: server
         equality: exact
+        handling:
+          sent_back: true
         reasons:
         - rule: presence.optional_in_answer
           because: it is optional in requests, and responses return the server's value if it is omitted

@@ -264,6 +264,9 @@ resources:
     import:
     - id
     on_destroy: delete
+    writes:
+      read_only:
+      - /shed/url
     schema_version: 0
     reasons:
     - rule: group.item
@@ -307,6 +310,8 @@ resources:
         sent: always
         returned: always
         equality: exact
+        handling:
+          sent_back: true
         reasons:
         - rule: presence.answer_only
           because: no request accepts it

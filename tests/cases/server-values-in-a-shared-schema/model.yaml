@@ -73,6 +73,8 @@ resources:
         sent: always
         returned: always
         equality: exact
+        handling:
+          sent_back: true
         reasons:
         - rule: presence.answer_only
           because: no request accepts it
@@ -105,6 +107,8 @@ resources:
         sent: always
         returned: always
         equality: exact
+        handling:
+          sent_back: true
         reasons:
         - rule: presence.answer_only
           because: no request accepts it
@@ -163,6 +167,8 @@ resources:
         sent: always
         returned: always
         equality: exact
+        handling:
+          sent_back: true
         reasons:
         - rule: presence.answer_only
           because: no request accepts it
@@ -197,6 +203,8 @@ resources:
         sent: always
         returned: always
         equality: exact
+        handling:
+          sent_back: true
         reasons:
         - rule: presence.answer_only
           because: no request accepts it
@@ -551,6 +559,8 @@ resources:
         sent: always
         returned: always
         equality: exact
+        handling:
+          sent_back: true
         reasons:
         - rule: presence.answer_only
           because: no request accepts it
@@ -718,6 +728,8 @@ data_sources:
         sent: always
         returned: always
         equality: exact
+        handling:
+          sent_back: true
         reasons:
         - rule: presence.answer_only
           because: no request accepts it
@@ -750,6 +762,8 @@ data_sources:
         sent: always
         returned: always
         equality: exact
+        handling:
+          sent_back: true
         reasons:
         - rule: presence.answer_only
           because: no request accepts it
@@ -808,6 +822,8 @@ data_sources:
         sent: always
         returned: always
         equality: exact
+        handling:
+          sent_back: true
         reasons:
         - rule: presence.answer_only
           because: no request accepts it
@@ -825,6 +841,8 @@ data_sources:
         sent: always
         returned: always
         equality: exact
+        handling:
+          sent_back: true
         reasons:
         - rule: presence.answer_only
           because: no request accepts it
@@ -859,6 +877,8 @@ data_sources:
         sent: always
         returned: always
         equality: exact
+        handling:
+          sent_back: true
         reasons:
         - rule: presence.answer_only
           because: no request accepts it
@@ -1100,6 +1120,8 @@ objects:
       sent: always
       returned: always
       equality: exact
+      handling:
+        sent_back: true
       reasons:
       - rule: presence.answer_only
         because: no request accepts it

@@ -30,6 +30,8 @@ resources:
         sent: always
         returned: always
         equality: exact
+        handling:
+          sent_back: true
         reasons:
         - rule: presence.answer_only
           because: no request accepts it

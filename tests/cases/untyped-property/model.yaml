@@ -60,6 +60,8 @@ resources:
         returned: always
         reset: server
         equality: exact
+        handling:
+          maybe_returned: true
         reasons:
         - rule: presence.optional_in_answer
           because: it is optional in requests, and responses return the server's value if it is omitted

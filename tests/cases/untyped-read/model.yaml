@@ -32,6 +32,8 @@ resources:
         sent: always
         returned: always
         equality: exact
+        handling:
+          maybe_returned: true
         reasons:
         - rule: presence.required
           because: the create request requires it
@@ -45,6 +47,8 @@ resources:
         sent: always
         returned: always
         equality: exact
+        handling:
+          maybe_returned: true
         reasons:
         - rule: presence.optional_in_answer
           because: it is optional in requests, and responses return the server's value if it is omitted

@@ -93,14 +93,18 @@ fn model(text: &str) -> Provider {
 
 #[test]
 fn reasons_become_fields() {
-    let mut migrated = model(FORMAT_4);
-    for resource in migrated.resources.values_mut() {
-        resource.reasons.clear();
-        for attribute in resource.attributes.values_mut() {
+    let [migrated, written] = [FORMAT_4, FORMAT_5].map(|text| {
+        let mut lamp = model(text)
+            .resources
+            .remove("acme_lamp")
+            .expect("a resource");
+        lamp.reasons.clear();
+        for attribute in lamp.attributes.values_mut() {
             attribute.reasons.clear();
         }
-    }
-    assert_eq!(migrated.resources, model(FORMAT_5).resources);
+        lamp
+    });
+    assert_eq!(migrated, written);
 }
 
 #[test]
