@@ -23,6 +23,16 @@ fn a_steady_server_gets_few_repeated_reads_and_a_read_before_each_write() {
 }
 
 #[test]
+fn the_read_after_the_last_update_also_serves_the_destroy() {
+    let shop = vans(MOTTO, &[], |call| call.usual());
+    assert_eq!(shop.project.json("van", 0)["passed"], 1);
+    let lines = Vec::from_iter(shop.api.take().into_iter().map(|(line, _)| line));
+    let methods = lines.iter().filter_map(|line| line.split(' ').next());
+    let methods = Vec::from_iter(methods).join(" ");
+    assert!(methods.contains("PATCH GET DELETE"), "{lines:#?}");
+}
+
+#[test]
 fn a_value_that_only_the_first_read_shows_is_not_proven() {
     let shop = vans(MOTTO, &[], |call| {
         let response = call.usual();

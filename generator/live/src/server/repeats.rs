@@ -148,20 +148,16 @@ impl Server {
         }
     }
 
-    /// For a destroy. Its ownership check takes the provider's last read, which must therefore be a new one.
-    pub fn withhold_reads(&self) {
-        self.worker().repeats.repetitions = 0;
-        for read in &mut self.worker().repeats.reads {
+    /// For an apply or a destroy. If the worker's latest request was a read that has proven an object to be the run's, the
+    /// provider may take it as its read before the write. The server still gets `GET /pets/7` directly before
+    /// `PATCH /pets/7`.
+    pub fn offer_only_proof(&self) {
+        let worker = &mut *self.worker();
+        let has_fresh_proof = worker.proof.is_some() && !worker.repeats.polls;
+        worker.repeats.repetitions = 0;
+        for read in &mut worker.repeats.reads {
             read.is_offered = false;
         }
-    }
-
-    /// For an apply. If the worker's latest request was a read that has proven an object to be the run's, the provider
-    /// may take it as its read before the write. The server still gets `GET /pets/7` directly before `PATCH /pets/7`.
-    pub fn offer_only_proof(&self) {
-        self.withhold_reads();
-        let mut worker = self.worker();
-        let has_fresh_proof = worker.proof.is_some() && !worker.repeats.polls;
         if let Some(latest) = worker.repeats.reads.last_mut() {
             latest.is_offered = has_fresh_proof;
         }
