@@ -10,10 +10,11 @@ mod text;
 
 use super::arguments::{Format, InputArguments};
 use super::{DONE, WRONG, findings, input, project, report, whole_file, yaml_file};
-use crate::diagnostic::nearest;
+use crate::diagnostic::{Sink, nearest};
 use crate::files::Problem;
 use crate::lifecycle::Tests;
 use crate::mock_resources::Descriptions;
+use crate::model::Provider;
 use crate::report::{Analysis, one_line};
 use crate::{openapi, source, view};
 use gen_review::findings::{Entry, Findings};
@@ -132,12 +133,7 @@ pub fn run(arguments: &Arguments) -> u8 {
     if let Some(message) = record_conflict(arguments, has_crate() || project::follows_lock(input)) {
         return usage_error(message);
     }
-    let analysed = match arguments.live.fix {
-        true => input::analyse_by(input, gen_lower::analyse_draft),
-        false if arguments.resources.is_empty() => input::analyse(input),
-        false => input::analyse_about(input, &arguments.resources),
-    };
-    let Some((analysis, sink)) = analysed else {
+    let Some((analysis, sink)) = analyse(arguments) else {
         return WRONG;
     };
     if let Some(message) = record_conflict(arguments, has_crate()) {
@@ -214,6 +210,27 @@ pub fn run(arguments: &Arguments) -> u8 {
     )
 }
 
+/// A test of named resources on the mock lowers only the types near them, unless something written by hand may need others.
+fn analyse(arguments: &Arguments) -> Option<(Analysis, Sink)> {
+    let (input, names, live) = (&arguments.input, &arguments.resources, &arguments.live);
+    if live.fix {
+        return input::analyse_by(input, gen_lower::analyse_draft);
+    }
+    if names.is_empty() {
+        return input::analyse(input);
+    }
+    if live.url.is_some() || live.replay.is_some() || live.draft_overrides.is_some() {
+        return input::analyse_about(input, names);
+    }
+    let (analysis, sink) = input::analyse_only(input, names)?;
+    let model = &analysis.model;
+    let has_own_parts = || hooks::are_declared(model) || examples::has_handwritten(arguments, model);
+    if analysis.partial.is_some() && has_own_parts() {
+        return input::analyse_about(input, names);
+    }
+    Some((analysis, sink))
+}
+
 fn test(
     arguments: &Arguments,
     analysis: &Analysis,
@@ -221,9 +238,9 @@ fn test(
     let cases = cases(arguments, analysis)?;
     hooks::compile(&analysis.model, cases.resources.keys())?;
     let checks = view::checks(&analysis.model, &cases);
-    let checks = overridden(arguments, checks, Checks::overridden)?;
+    let checks = overridden(arguments, analysis, checks, Checks::overridden)?;
     let parse = |_: &Json, text: &str| source::from_yaml(text);
-    let overrides = overridden(arguments, Json::Null, parse)?;
+    let overrides = overridden(arguments, analysis, Json::Null, parse)?;
     let bundle = crate::mock_moves::add(openapi::bundle(&analysis.api), &analysis.model);
     let findings = Findings::of_some(analysis, &|name| cases.resources.contains_key(name));
     let described =
@@ -261,7 +278,7 @@ fn test(
         }
     });
     bar.set_message("examples");
-    let examples = examples::check(arguments, &analysis.model, tests, &reports);
+    let examples = examples::check(arguments, analysis, tests, &reports);
     if !arguments.record {
         reports.values_mut().for_each(show_further_failure);
     }
@@ -333,19 +350,31 @@ fn overrides_path(arguments: &Arguments) -> Option<PathBuf> {
 /// `generated` with the owner's overrides, which `merge` applies.
 fn overridden<T>(
     arguments: &Arguments,
+    analysis: &Analysis,
     generated: T,
     merge: fn(&T, &str) -> Result<T, String>,
 ) -> Result<T, Problem> {
     let Some(path) = overrides_path(arguments) else {
         return Ok(generated);
     };
-    let text = overrides_for_mock(&read_overrides(&path)?);
+    let mut text = overrides_for_mock(&read_overrides(&path)?);
+    if analysis.partial.is_some() {
+        text = for_types_of(&analysis.model, &text).unwrap_or(text);
+    }
     merge(&generated, &text).map_err(|error| Problem {
         sentence: format!("`{}`: {error}", path.display()),
         help: "correct this overrides file; it has the same structure as `tests/cases.yaml` \
                 in a generated crate"
             .to_owned(),
     })
+}
+
+/// The overrides without the entries of the resources that a partial model lacks. `None` if they have no entries.
+fn for_types_of(model: &Provider, text: &str) -> Option<String> {
+    let mut overrides: Json = source::from_yaml(text).ok()?;
+    let entries = overrides.get_mut("resources")?.as_object_mut()?;
+    entries.retain(|name, _| model.resources.contains_key(name));
+    serde_yaml::to_string(&overrides).ok()
 }
 
 fn read_overrides(path: &Path) -> Result<String, Problem> {
@@ -365,7 +394,7 @@ fn warn_of_duplicate_overrides(arguments: &Arguments) {
 }
 
 fn cases(arguments: &Arguments, analysis: &Analysis) -> Result<Cases, Problem> {
-    let mut cases = overridden(arguments, view::cases(&analysis.model), Cases::overridden)?;
+    let mut cases = overridden(arguments, analysis, view::cases(&analysis.model), Cases::overridden)?;
     let is_named = |name: &str, wanted: &str| name == wanted || analysis.short(name) == wanted;
     for wanted in &arguments.resources {
         if !cases.resources.keys().any(|name| is_named(name, wanted)) {

@@ -56,6 +56,23 @@ fn a_sheet_and_an_explanation_are_those_of_the_whole_provider() {
 }
 
 #[test]
+fn a_test_has_the_results_of_the_whole_provider_and_follows_its_own_overrides() {
+    let project = bakery("{}\n");
+    let results = |options: &str| {
+        let printed = project.text(&format!("test oven_rack --format json {options}"));
+        let mut results: serde_json::Value = serde_json::from_str(&printed).unwrap();
+        results["resources"]["acme_oven_rack"].take()
+    };
+    let (near, whole) = (results(""), results("--verbose"));
+    assert_eq!(near["steps"]["create"], "passed");
+    assert_eq!(near["steps"], whole["steps"]);
+
+    let overrides = "resources: {acme_kind3_bun: {skip: far}, acme_oven_rack: {skip: too hot}}\n";
+    project.write("own.yaml", overrides);
+    assert_eq!(results("--overrides own.yaml")["skipped"], "too hot");
+}
+
+#[test]
 fn only_the_errors_of_near_types_stop_it() {
     let misspelled = "{attributes: {crumb: {replace: true}}}";
     let project = bakery(&format!("resources: {{kind3_bun: {misspelled}}}\n"));

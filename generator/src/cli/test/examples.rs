@@ -5,7 +5,7 @@ use crate::examples::{self, Example, Examples, Verdict};
 use crate::files::Problem;
 use crate::lifecycle::{Subsets, Tests};
 use crate::model::Provider;
-use crate::report::one_line;
+use crate::report::{Analysis, one_line};
 use crate::view;
 use std::collections::BTreeSet;
 use tfsdk_acceptance::{Cases, Step, Verdict::Passed};
@@ -15,13 +15,14 @@ pub struct Checked(Vec<(Example, Verdict)>);
 /// Checks all examples, or those of the named resources.
 pub fn check(
     arguments: &Arguments,
-    model: &Provider,
+    analysis: &Analysis,
     tests: Tests<'_>,
     reports: &Reports,
 ) -> Result<Checked, Problem> {
+    let model = &analysis.model;
     let mut all = examples::all(model, &project::crate_folder(&arguments.input, model))?;
     all.retain(|one| arguments.resources.is_empty() || reports.contains_key(one.type_name()));
-    let cases = overridden(arguments, view::cases(model), Cases::overridden)?;
+    let cases = overridden(arguments, analysis, view::cases(model), Cases::overridden)?;
     let followed = reports
         .iter()
         .filter(|(_, report)| !report.followed().is_empty());
@@ -57,6 +58,13 @@ pub fn check(
     });
     let verdicts = Vec::from_iter(verdicts);
     Ok(Checked(all.into_iter().zip(verdicts).collect()))
+}
+
+/// Whether a resource has an example that its author wrote, which may use any other type. [`check`] reports an error.
+pub fn has_handwritten(arguments: &Arguments, model: &Provider) -> bool {
+    let all = examples::all(model, &project::crate_folder(&arguments.input, model));
+    let mut written = all.iter().flatten().filter(|one| one.source.is_some());
+    written.any(|one| model.resources.contains_key(one.type_name()))
 }
 
 /// The resources that the mock cannot create from generated values.

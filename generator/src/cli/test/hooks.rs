@@ -64,7 +64,7 @@ pub fn connect(input: &InputArguments, model: &Provider) {
     let Some(folder) = project::locked_crate(input) else {
         return;
     };
-    if hook_points(model).is_empty() {
+    if !are_declared(model) {
         return;
     }
     let lock = Lock::in_crate(folder);
@@ -153,6 +153,10 @@ fn obstacle(
     } else {
         None
     }
+}
+
+pub fn are_declared(model: &Provider) -> bool {
+    !hook_points(model).is_empty()
 }
 
 /// Each hook with the name of its resource or provider.
