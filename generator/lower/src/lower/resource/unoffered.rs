@@ -109,7 +109,7 @@ fn mark_taken(api: &Api, attributes: &mut AttributeMap, place: &Place, is_replac
             .filter(|one| in_body(one) && !one.inline)
             .map(request_pointer),
     );
-    for attribute in attributes.values_mut() {
+    for attribute in attributes.values_mut().filter(|one| may_need_guard(one)) {
         let pointer = json_pointer::normalize(&attribute.wire);
         let steps = Vec::from_iter(Pointer::parse(&pointer).segments());
         let property = steps
@@ -144,6 +144,11 @@ fn mark_taken(api: &Api, attributes: &mut AttributeMap, place: &Place, is_replac
             attribute.send_back(because);
         }
     }
+}
+
+/// Whether the attribute or a member has a reason for a guard. Looking into the others would copy every shared object.
+fn may_need_guard(attribute: &Attribute) -> bool {
+    why_guarded(attribute).is_some() || attribute.kind.members().any(may_need_guard)
 }
 
 /// What the runtime does for an attribute that the update takes and omits. `None` if the mapping has not caused that, since
