@@ -224,7 +224,8 @@ fn analyse(arguments: &Arguments) -> Option<(Analysis, Sink)> {
     }
     let (analysis, sink) = input::analyse_only(input, names)?;
     let model = &analysis.model;
-    let has_own_parts = || hooks::are_declared(model) || examples::has_handwritten(arguments, model);
+    let has_own_parts =
+        || hooks::are_declared(model) || examples::has_handwritten(arguments, model);
     if analysis.partial.is_some() && has_own_parts() {
         return input::analyse_about(input, names);
     }
@@ -394,7 +395,12 @@ fn warn_of_duplicate_overrides(arguments: &Arguments) {
 }
 
 fn cases(arguments: &Arguments, analysis: &Analysis) -> Result<Cases, Problem> {
-    let mut cases = overridden(arguments, analysis, view::cases(&analysis.model), Cases::overridden)?;
+    let mut cases = overridden(
+        arguments,
+        analysis,
+        view::cases(&analysis.model),
+        Cases::overridden,
+    )?;
     let is_named = |name: &str, wanted: &str| name == wanted || analysis.short(name) == wanted;
     for wanted in &arguments.resources {
         if !cases.resources.keys().any(|name| is_named(name, wanted)) {

@@ -18,7 +18,10 @@ const LONG_MAPPING_LINES: usize = 2_300;
 /// Each runs in `sh`, with the variables of [`Program::variables`].
 const COMMANDS: [(&str, &str); 14] = [
     ("model", r#""$GEN" model $SPEC"#),
-    ("set", r#""$GEN" set "resources: {$TYPE: {lock: bench}}" $SPEC"#),
+    (
+        "set",
+        r#""$GEN" set "resources: {$TYPE: {lock: bench}}" $SPEC"#,
+    ),
     ("review --repair", r#""$GEN" review $REPAIR $SPEC"#),
     ("review TYPE", r#""$GEN" review $TYPE $SPEC"#),
     ("explain TYPE", r#""$GEN" explain $TYPE $SPEC"#),
@@ -94,7 +97,9 @@ fn print_table(project: &Path, paths: &[PathBuf]) -> Result<()> {
             println!("| `{name}` | no question has a repair |");
             continue;
         }
-        let times = programs.iter().map(|program| program.seconds(project, command));
+        let times = programs
+            .iter()
+            .map(|program| program.seconds(project, command));
         let times = times.collect::<Result<Vec<_>>>()?;
         print!("| `{name}` |");
         for time in &times {
@@ -130,10 +135,12 @@ impl Program {
     fn prepare(project: &Path, path: &Path) -> Result<Self> {
         let path = std::path::absolute(path)?;
         let lock = output(project, &path, &["model"])?;
-        let model: Json = serde_json::from_slice(&output(project, &path, &["model", "--format", "json"])?)?;
+        let model: Json =
+            serde_json::from_slice(&output(project, &path, &["model", "--format", "json"])?)?;
         let prefix = format!("{}_", model["name"].as_str().unwrap_or_default());
         let resources = members(&model["resources"]);
-        let resources = resources.filter_map(|(name, one)| Some((name.strip_prefix(&prefix)?, one)));
+        let resources =
+            resources.filter_map(|(name, one)| Some((name.strip_prefix(&prefix)?, one)));
         let resources = Vec::from_iter(resources);
         let (subject, _) = resources.first().context("the project has no resource")?;
         let repair = match is_selected("review --repair") {
@@ -163,7 +170,9 @@ impl Program {
 
     fn seconds(&self, project: &Path, command: &str) -> Result<f64> {
         let variables = self.variables();
-        let environment = variables.each_ref().map(|(name, value)| (*name, value.as_str()));
+        let environment = variables
+            .each_ref()
+            .map(|(name, value)| (*name, value.as_str()));
         seconds(project, &environment, command)
     }
 }

@@ -217,7 +217,7 @@ fn a_draft_asks_for_an_id_that_only_a_key_of_a_map_may_have() {
     let analysis = try_analyse(&document, &line("{}")).unwrap();
     let kiln = &analysis.model.resources["acme_studio_kiln"];
     assert_eq!(kiln.operations.create.told, None);
-    assert!(ids(&Findings::new(&analysis).entries()).contains(&"key.missing"));
+    assert!(ids(&Findings::new(&analysis).entries()).contains(&"key.missing/id"));
 }
 
 #[test]

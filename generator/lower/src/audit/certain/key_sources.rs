@@ -12,7 +12,7 @@ use crate::fit::Role;
 use crate::fit::body::{Body, is_sent};
 use crate::lexicon::{has_phrase, ids};
 use crate::mapping::keys::{ResourceKey, SettingsKey};
-use crate::model::{Fact, LifeStep, Presence, Sign};
+use crate::model::{Fact, LifeStep, Presence, Resource, Sign, Topic, Wait};
 use crate::naming::{fold, singular};
 use crate::openapi::{Location, Method, Shape};
 use crate::source::{Pointer, Tree};
@@ -41,10 +41,10 @@ pub fn check(subject: &Subject<'_>) -> Vec<Finding> {
     found
 }
 
-/// The finding about an id that only the server can assign, unless the create's response is free-form and may have it.
+/// The finding about an id that only the server can assign.
 pub fn of_assigned_id(subject: &Subject<'_>) -> Option<Finding> {
     let id = subject.id()?;
-    if id.attribute.presence != Presence::Computed || subject.created.is_free_form() {
+    if id.attribute.presence != Presence::Computed {
         return None;
     }
     let mut found = check(subject).into_iter();
@@ -92,9 +92,10 @@ fn source(subject: &Subject<'_>, step: Step<'_>, key: &Member<'_>) -> Option<Sou
 fn is_id_obtained(subject: &Subject<'_>, key: &Member<'_>) -> bool {
     let resource = subject.resource;
     let create = subject.create;
-    let polls_task = resource.waiting.waits.iter().any(|wait| {
-        wait.after.contains(&LifeStep::Create) && !matches!(wait.sign, Sign::Attribute(_))
-    });
+    // Whoever writes a wait knows how it ends.
+    let is_wait_mapped =
+        (resource.reasons.iter()).any(|one| one.is_about(Topic::WAIT) && one.is_mapped());
+    let polls_id = task_polls(resource).any(|wait| is_wait_mapped || !wait.result.is_empty());
     let mut headers = create
         .documented
         .responses
@@ -111,9 +112,16 @@ fn is_id_obtained(subject: &Subject<'_>, key: &Member<'_>) -> bool {
         });
     create.call.told.is_some()
         || resource.find.is_some() && key.attribute.is_readable()
-        || polls_task
+        || polls_id
         || headers.any(|name| name.eq_ignore_ascii_case("location"))
         || is_in_example
+}
+
+/// The waits that follow the create's task.
+fn task_polls(resource: &Resource) -> impl Iterator<Item = &Wait> {
+    resource.waiting.waits.iter().filter(|wait| {
+        wait.after.contains(&LifeStep::Create) && !matches!(wait.sign, Sign::Attribute(_))
+    })
 }
 
 /// What the provider finds when it tries the values of the create's response as the id.
@@ -268,7 +276,10 @@ fn missing_key(subject: &Subject<'_>, step: Step<'_>, key: &Member<'_>) -> Findi
         repairs.insert(0, Repair::rule(&[address], SettingsKey::Required, true));
     }
     let finding = Finding::new(Kind::KeyMissing, address, &create.position, message);
-    let is_certain = key.attribute.presence == Presence::Computed && is_response_complete(subject);
+    // A finished task may have the id, although its schema does not show where.
+    let is_polled = task_polls(subject.resource).next().is_some();
+    let is_certain =
+        key.attribute.presence == Presence::Computed && !is_polled && is_response_complete(subject);
     finding.repaired_by(repairs).certain_if(is_certain)
 }
 

@@ -72,7 +72,7 @@ pub fn has_location(create: &Operation) -> bool {
 }
 
 /// Whether a response may have properties that the document does not name.
-fn is_open_response(api: &Api, response: Option<&Position>) -> bool {
+pub fn is_open_response(api: &Api, response: Option<&Position>) -> bool {
     let Some(response) = response else {
         return false;
     };

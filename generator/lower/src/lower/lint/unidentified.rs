@@ -2,6 +2,7 @@
 
 use crate::audit::{Audit, Finding, Repair};
 use crate::diagnostic::{Code, Diagnostic, Sink};
+use crate::lower::identity::missing_id::is_open_response;
 use crate::mapping::keys::{BlockKey, ResourceKey};
 use crate::mapping::{Mapping, ResourceMapping};
 use crate::model::Provider;
@@ -20,7 +21,11 @@ pub fn report(api: &Api, mapping: &Mapping, provider: &Provider, sink: &mut Sink
         };
         let entry_name = provider.entry_of(type_name);
         let entry = mapping.resources.get(entry_name);
-        if entry.is_some_and(|entry| is_undocumented(entry, &finding.subject)) {
+        let create = audit.operations.get(&resource.operations.create.call());
+        // The response may have an id that the document does not show, so the review's question is enough.
+        if is_open_response(api, create.and_then(|create| create.success()))
+            || entry.is_some_and(|entry| is_undocumented(entry, &finding.subject))
+        {
             continue;
         }
         let name = type_name.strip_prefix(&prefix).unwrap_or(type_name);
