@@ -2,7 +2,7 @@
 
 use super::shop::Shop;
 use super::updates::vans;
-use serde_json::Value as Json;
+use serde_json::{Value as Json, json};
 
 const MOTTO: &str = "motto: {type: string}";
 
@@ -80,4 +80,18 @@ fn a_list_that_is_stale_only_before_the_read_is_requested_again() {
         }
     });
     super::refresh::assert_suggested(&shop);
+}
+
+#[test]
+fn the_link_to_a_referenced_status_is_not_polled_as_a_task() {
+    let shop = vans("status_id: {type: integer}", &["status_id"], |call| {
+        if call.body["status_id"].is_number() {
+            call.body["status"] = json!({"url": format!("/statuses/{}", call.body["status_id"])});
+        }
+        call.usual()
+    });
+    let overrides = "rules: [{match: 'van:status_id', values: [1, 2]}]";
+    assert_eq!(shop.project.overridden("van", overrides, 0)["passed"], 1);
+    let lines = Vec::from_iter(shop.api.take().into_iter().map(|(line, _)| line));
+    assert!(!lines.iter().any(|line| line.contains("/statuses")), "{lines:#?}");
 }

@@ -4,7 +4,7 @@
 //! waits of the other steps, since its work is certainly unfinished.
 
 use super::{applies, polls_object, saved, status_waits};
-use crate::declaration::{Operation, Resource, Sign, Step, Wait};
+use crate::declaration::{Attribute, Operation, Presence, Resource, Sign, Step, Wait};
 use crate::exchange::poll::find::{self, Finder};
 use crate::exchange::poll::{Finished, Tracker, WaitFailure, unfollowed, without_task};
 use crate::exchange::{Accepted, Exchange};
@@ -169,10 +169,13 @@ fn is_value_of_object(
     let resources = providers.flat_map(|provider| provider.resources);
     let mut reads = resources.filter_map(|resource| resource.binding.read.as_ref());
     let is_managed = reads.any(|read| !location::parameters(read.path, url).is_empty());
-    let is_attribute = declaration
-        .attributes
-        .iter()
-        .any(|attribute| fold(attribute.name) == property);
+    // The argument `status_id` refers to the object in `status`. A computed `job_id` may be that of the task.
+    let is_reference = |attribute: &Attribute| {
+        let noun = attribute.name.strip_suffix("_id");
+        attribute.presence != Presence::Computed && noun.is_some_and(|noun| fold(noun) == property)
+    };
+    let mut attributes = declaration.attributes.iter();
+    let is_attribute = attributes.any(|one| fold(one.name) == property || is_reference(one));
     match accepted.response.status {
         202 => is_attribute && is_managed,
         _ => is_attribute || is_managed,
