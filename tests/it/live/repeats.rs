@@ -93,5 +93,8 @@ fn the_link_to_a_referenced_status_is_not_polled_as_a_task() {
     let overrides = "rules: [{match: 'van:status_id', values: [1, 2]}]";
     assert_eq!(shop.project.overridden("van", overrides, 0)["passed"], 1);
     let lines = Vec::from_iter(shop.api.take().into_iter().map(|(line, _)| line));
-    assert!(!lines.iter().any(|line| line.contains("/statuses")), "{lines:#?}");
+    assert!(
+        !lines.iter().any(|line| line.contains("/statuses")),
+        "{lines:#?}"
+    );
 }

@@ -238,3 +238,30 @@ fn a_singleton_gets_the_line_that_clears_its_list() {
         json!({"networks": [], "size": 3})
     );
 }
+
+#[test]
+fn references_that_are_rejected_only_together_start_no_experiment() {
+    let id = "{type: integer, nullable: true}";
+    let properties = format!("home_shelf_id: {id}, spare_shelf_id: {id}");
+    let shop = vans(&properties, &[], |call| {
+        let is_set = |name: &str| {
+            let stored = call.objects.get(call.path).and_then(|van| van.get(name));
+            call.body.get(name).or(stored).is_some_and(Json::is_number)
+        };
+        let has_both = is_set("home_shelf_id") && is_set("spare_shelf_id");
+        if has_both && call.method != "GET" && call.method != "DELETE" {
+            return (400, json!({"spare_shelf_id": ["not beside another shelf"]}));
+        }
+        call.usual()
+    });
+    let overrides = "rules: [{match: 'van:*_shelf_id', reference: shelf}]\nfixtures: [shelf]";
+    let report = shop
+        .project
+        .overridden("van --fix --log log.json", overrides, 0);
+    assert_eq!(report["passed"], 1, "{report}");
+    let log = shop.project.read("log.json").expect("a log");
+    assert!(
+        log.contains("shop_van") && !log.contains("experiment"),
+        "{log}"
+    );
+}

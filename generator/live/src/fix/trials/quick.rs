@@ -31,9 +31,7 @@ impl ResourceTest<'_, '_> {
             self.baseline = Some(self.best.clone());
         }
 
-        let mut outcome = self.best.outcome.clone();
-        self.apply_overrides(&mut outcome);
-        if !outcome.has_failures() || !self.may_improve() {
+        if !self.judged(&self.best.outcome).has_failures() || !self.may_improve() {
             return Ok(Next::Conclude);
         }
         // If objects cannot be deleted, the experiment would only leave more of them.

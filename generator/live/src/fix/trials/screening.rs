@@ -63,15 +63,15 @@ impl ResourceTest<'_, '_> {
         let Some(test_plan) = self.test_plan() else {
             return Ok(Next::Conclude);
         };
-        let mut judged = self.best.outcome.clone();
-        self.apply_overrides(&mut judged);
         if self.context.effort.is_quick {
-            return Ok(if judged.has_failures() {
+            return Ok(if self.judged(&self.best.outcome).has_failures() {
                 Next::TryLines
             } else {
                 Next::Conclude
             });
         }
+        self.retry_rejected_references(&test_plan).await?;
+        let judged = self.judged(&self.best.outcome);
         if concerns_all_arguments(&judged) {
             self.recorded.proven.clear();
             return Ok(Next::TryLines);
@@ -113,6 +113,40 @@ impl ResourceTest<'_, '_> {
             .proven
             .retain(|path, _| self.settled.contains(path));
         Ok(Next::TryLines)
+    }
+
+    /// The outcome without the failures that the overrides accept.
+    pub(super) fn judged(&self, outcome: &Outcome) -> Outcome {
+        let mut judged = outcome.clone();
+        self.apply_overrides(&mut judged);
+        judged
+    }
+
+    /// Gives references their own lifecycle if nothing is amiss but that the server has rejected a group with them, as it
+    /// does a rack's new `location_id` beside a `group_id` of the old one. If that decides them, no experiment is needed.
+    async fn retry_rejected_references(&mut self, test_plan: &TestPlan) -> Result<(), String> {
+        let judged = self.judged(&self.best.outcome);
+        let undecided = self.undecided(&judged);
+        let was_dropped = |path: &String| {
+            let mut groups = judged.failed_groups.iter();
+            let was_tried_alone = groups.any(|group| group.paths == std::slice::from_ref(path));
+            test_plan.references.contains_key(path) && !was_tried_alone
+        };
+        let is_amiss = judged.has_failures()
+            || !judged.symptoms().is_empty()
+            || concerns_all_arguments(&judged);
+        if is_amiss || undecided.is_empty() || !undecided.iter().all(was_dropped) {
+            return Ok(());
+        }
+        let later = self
+            .run_lifecycle(&self.best.analysis, Scope::Suspects(undecided))
+            .await?;
+        let completed = self.best.outcome.completed_by(later);
+        let screened = std::mem::replace(&mut self.best.outcome, completed);
+        if !self.undecided(&self.judged(&self.best.outcome)).is_empty() {
+            self.best.outcome = screened;
+        }
+        Ok(())
     }
 
     fn accept_screening(&mut self) {
@@ -208,8 +242,7 @@ impl ResourceTest<'_, '_> {
 
     /// Whether a check has failed for an argument that the experiment has skipped.
     pub(super) fn has_unsettled_failure(&self) -> bool {
-        let mut judged = self.best.outcome.clone();
-        self.apply_overrides(&mut judged);
+        let judged = self.judged(&self.best.outcome);
         let mut failures = judged.failures();
         failures.any(|((_, path), failure)| {
             self.settled.contains(path) || self.settled.contains(&failure.attribute)

@@ -79,8 +79,7 @@ impl ResourceTest<'_, '_> {
     /// Of the checks that the user does not accept, the failed ones, and then, unless the run is quick, the others. Those
     /// may get lines too: an update check may be not applicable only because the model lacks the operation.
     fn checks_to_fix(&self) -> Vec<(&Key, &Cell)> {
-        let mut judged = self.best.outcome.clone();
-        self.apply_overrides(&mut judged);
+        let judged = self.judged(&self.best.outcome);
         let refusals = self.context.refusals.borrow();
         let needs_line = |(key, cell): &(&Key, &Cell)| match (cell, &judged.cells[*key]) {
             (Cell::NotApplicable(_), _) => true,
