@@ -179,20 +179,23 @@ async fn the_digest_of_a_sibling_is_not_sent_back_as_its_secret() {
         api.set("rules", json!([{"name": "x", "password": "5f4dcc3b"}, own]));
 
         let plan = api.core.plan_without_refresh(RULE, config("new"));
-        let plan = plan.await;
+        let result = match plan.await {
+            Ok(plan) => api.core.apply_plan(&plan, config("new")).await,
+            Err(failure) => Err(failure),
+        };
         if fact.is_empty() {
-            let error = plan.unwrap_err().to_string();
-            assert!(
-                error.contains("may erase a secret"),
-                "{is_recorded}: {error}"
-            );
+            let error = result.unwrap_err().to_string();
+            // Without the record, the digest of its own secret looks like someone's change.
+            let reason = if is_recorded {
+                "may erase a secret"
+            } else {
+                "would undo a change"
+            };
+            assert!(error.contains(reason), "{is_recorded}: {error}");
             assert_eq!(api.first()["rules"][0]["password"], "5f4dcc3b");
             continue;
         }
-        api.core
-            .apply_plan(&plan.unwrap(), config("new"))
-            .await
-            .unwrap();
+        result.unwrap();
         let rules = api.first()["rules"].clone();
         assert_eq!(rules[0]["password"], "kept");
         assert_eq!(rules[1]["filler"], "new");

@@ -82,7 +82,6 @@ async fn a_secret_that_an_expression_adds_or_drops_is_named() {
     for (method, source, password, wanted) in [
         ("patch", ".login = {name, password}", "first", "has rotated"),
         ("patch", ".proof = $plan.password", "first", "has rotated"),
-        ("put", "{name}", "first", "leaves the secret out"),
         ("patch", "{name}", "second", "was not sent"),
     ] {
         let mut api = updating(method, source).await;
@@ -97,6 +96,10 @@ async fn a_secret_that_an_expression_adds_or_drops_is_named() {
             "{source}: {warning}"
         );
     }
+    let mut api = updating("put", "{name}").await;
+    let config = |name| json!({"name": name, "password": "first"});
+    api.converges(&config("a")).await;
+    api.stops(&config("b"), "leaves the secret out").await;
 }
 
 #[tokio::test]

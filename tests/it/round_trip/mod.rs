@@ -39,3 +39,9 @@ fn every_argument_survives_a_round_trip() {
     }
     assert!(failures.is_empty(), "{} draws fail", failures.len());
 }
+
+#[tokio::test]
+async fn an_element_does_not_get_the_zero_of_a_similar_one_that_is_removed() {
+    let is_verbose = false;
+    assert_eq!(run::run(314_243_324, is_verbose).await, Ok(()));
+}
