@@ -2,6 +2,7 @@
 
 use crate::convergence::Theirs;
 use crate::exchange::Exchange;
+use crate::value::member;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::MutexGuard;
 use tfsdk::Value;
@@ -22,7 +23,8 @@ pub(crate) struct ConcurrentChanges {
     is_reported: bool,
     unconfigured: Option<Theirs>,
     contested: BTreeSet<&'static str>,
-    state: Value,
+    /// The values that [`Self::record_contested`] has found in them.
+    values: BTreeMap<&'static str, Value>,
 }
 
 impl Exchange<'_> {
@@ -47,7 +49,8 @@ impl ConcurrentChanges {
 
     /// Forgets the changes that a read has shown, so that the next one is compared.
     pub(crate) fn start_over(&mut self) {
-        (self.is_checked, self.unconfigured, self.state) = (false, None, Value::Null);
+        (self.is_checked, self.unconfigured) = (false, None);
+        self.values.clear();
         self.contested.clear();
     }
 
@@ -95,9 +98,11 @@ impl ConcurrentChanges {
     }
 
     /// Records the attributes in which `state`, from a read, differs from the prior state.
-    pub(crate) fn record_contested(&mut self, names: Vec<&'static str>, state: Value) {
-        self.contested.extend(names);
-        self.state = state;
+    pub(crate) fn record_contested(&mut self, names: Vec<&'static str>, state: &Value) {
+        for name in names {
+            self.contested.insert(name);
+            self.values.insert(name, member(state, name).clone());
+        }
     }
 
     /// The top-level attributes that a read before the update has found changed.
@@ -105,8 +110,8 @@ impl ConcurrentChanges {
         &self.contested
     }
 
-    /// The state that was last given to [`Self::record_contested`]; null if there is none.
-    pub(crate) fn state(&self) -> &Value {
-        &self.state
+    /// An object with the attributes that [`Self::record_contested`] has recorded, and no others.
+    pub(crate) fn contested_values(&self) -> Value {
+        Value::object(self.values.clone())
     }
 }

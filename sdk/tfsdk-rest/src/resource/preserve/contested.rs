@@ -30,7 +30,7 @@ pub(crate) fn note_read_of_members(
             .record_late_read(attribute.name, value);
     }
     let refreshed = settle::refreshed(resource, prior, stored);
-    record_contested(exchange, attributes, prior, refreshed);
+    record_contested(exchange, attributes, prior, &refreshed);
 }
 
 /// Records the `attributes` that have another value, and no empty one, in `refreshed`: the state that a refresh would
@@ -39,10 +39,10 @@ pub(super) fn record_contested(
     exchange: &Exchange<'_>,
     attributes: impl IntoIterator<Item = &'static Attribute>,
     prior: &Value,
-    refreshed: Value,
+    refreshed: &Value,
 ) {
     let contested = attributes.into_iter().filter(|attribute| {
-        let current = member(&refreshed, attribute.name);
+        let current = member(refreshed, attribute.name);
         !is_empty_for(attribute, current)
             && changed(attribute, current, member(prior, attribute.name))
     });

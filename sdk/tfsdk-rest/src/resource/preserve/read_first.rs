@@ -164,7 +164,7 @@ pub(crate) fn note_changes_of_others(write: Write<'_>, stored: &Value) {
     let left_to_server = attributes
         .iter()
         .filter(|attribute| is_left_to_server(attribute, content.plan, Some(content.prior)));
-    record_contested(exchange, left_to_server, &prior, refreshed.clone());
+    record_contested(exchange, left_to_server, &prior, &refreshed);
     let is_ignored = |address: &str| decision.is_ignored(address);
     let unconfigured = Theirs::find(attributes, content.config, &prior, refreshed, is_ignored);
     if let Some(changes) = unconfigured {

@@ -34,13 +34,9 @@ pub(super) fn not_reset(written: Written<'_>, observed: &Observed) -> Vec<Differ
         Against::Plan,
     )
     .differences;
-    // The old value is the prior one, or one that someone else has set since the plan. `changed_by_others` is null
-    // unless a read before the write has recorded it.
-    let changed_by_others = written.exchange.concurrent_changes().state().clone();
-    let mut old_states = vec![content.prior];
-    if !changed_by_others.is_null() {
-        old_states.push(&changed_by_others);
-    }
+    // The old value is the prior one, or one that someone else has set since the plan.
+    let changed_by_others = written.exchange.concurrent_changes().contested_values();
+    let old_states = [content.prior, &changed_by_others];
     // The server may have the prior `Web` as `web`, which is still the old value.
     let in_prior_spelling = refreshed(written.resource, content.prior, observed.stored.clone());
 
@@ -56,7 +52,8 @@ pub(super) fn not_reset(written: Written<'_>, observed: &Observed) -> Vec<Differ
         }
         old_states.iter().any(|old_state| {
             let old = old_state.get(path);
-            stored == old || in_prior_spelling.get(path) == old || is_mostly_kept(stored, old)
+            let is_same = stored == old || in_prior_spelling.get(path) == old;
+            old.is_some() && (is_same || is_mostly_kept(stored, old))
         })
     });
     for difference in &mut differences {
