@@ -11,8 +11,6 @@ use rustls::pki_types::{
 };
 use std::sync::{Arc, LazyLock};
 
-const FIELD_BYTES: usize = 66;
-
 /// Handshakes use the first; a CA may sign with any.
 static ALGORITHMS: &[&dyn SignatureVerificationAlgorithm] = &[
     &P521(&SHA512, alg_id::ECDSA_SHA512),
@@ -44,10 +42,7 @@ impl SignatureVerificationAlgorithm for P521 {
     ) -> Result<(), InvalidSignature> {
         let key = VerifyingKey::from_sec1_bytes(key).map_err(|_| InvalidSignature)?;
         let signature = Signature::from_der(signature).map_err(|_| InvalidSignature)?;
-        // The crate rejects a digest as short as SHA-256 unless it is padded to the field size.
-        let mut hash = vec![0; FIELD_BYTES - self.0.output_len()];
-        hash.extend(digest::digest(self.0, message).as_ref());
-        key.verify_prehash(&hash, &signature)
+        key.verify_prehash(digest::digest(self.0, message).as_ref(), &signature)
             .map_err(|_| InvalidSignature)
     }
 
