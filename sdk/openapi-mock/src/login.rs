@@ -68,7 +68,7 @@ fn add_output(mut reply: Reply, place: &str, value: &str) -> Reply {
     }
     if let Some(name) = place.strip_prefix("cookie:") {
         let name = name.replace('*', "session");
-        if let Ok(cookie) = format!("{name}={value}; Path=/").parse() {
+        if let Ok(cookie) = format!("{name}={value}; Path=/").into_bytes().try_into() {
             reply.headers.append("set-cookie", cookie);
         }
         return reply;

@@ -41,7 +41,7 @@ impl Reply {
     pub fn with(mut self, name: &str, value: impl AsRef<str>) -> Self {
         if let (Ok(name), Ok(value)) = (
             HeaderName::try_from(name),
-            HeaderValue::from_str(value.as_ref()),
+            HeaderValue::from_bytes(value.as_ref().as_bytes()),
         ) {
             self.headers.insert(name, value);
         }

@@ -38,7 +38,8 @@ impl Response {
 
     pub fn header(mut self, name: &'static str, value: impl Into<String>) -> Self {
         let name: axum::http::HeaderName = name.parse().unwrap();
-        self.headers.insert(name, value.into().parse().unwrap());
+        self.headers
+            .insert(name, value.into().into_bytes().try_into().unwrap());
         self
     }
 

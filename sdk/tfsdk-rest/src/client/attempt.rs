@@ -36,7 +36,7 @@ impl Sender<'_> {
     fn prepare(&self, url: &Url) -> Result<reqwest::Request, SendError> {
         let (request, settings) = (self.request, &self.client.settings);
         let mut built = (self.http.request(request.method.http(), url.clone()))
-            .header(USER_AGENT, &settings.user_agent)
+            .header(USER_AGENT, settings.user_agent.as_bytes())
             .headers(self.headers.clone());
         if let Some(body) = &request.body {
             built = built.body(body.clone());

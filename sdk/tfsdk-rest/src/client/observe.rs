@@ -174,7 +174,7 @@ pub(super) fn sendable(request: &HttpRequest, server: &'static str) -> Request {
     let headers = request.headers.iter().filter_map(|(name, value)| {
         HeaderName::try_from(name)
             .ok()
-            .zip(HeaderValue::try_from(value).ok())
+            .zip(HeaderValue::from_bytes(value.as_bytes()).ok())
     });
     let (mut media_type, headers): (Vec<_>, _) =
         headers.partition(|(name, _)| name == http::header::CONTENT_TYPE);

@@ -179,7 +179,8 @@ impl Call {
         }
         for (name, value) in &self.headers {
             let header = HeaderName::try_from(name.as_str()).ok();
-            let Some((header, value)) = header.zip(HeaderValue::try_from(value).ok()) else {
+            let Some((header, value)) = header.zip(HeaderValue::from_bytes(value.as_bytes()).ok())
+            else {
                 return Err(Failure::new(format!(
                     "The header {name:?} has an invalid name or value. Check the arguments that \
                      it is built from."

@@ -14,7 +14,7 @@ async fn a_call_is_signed_and_written_as_others_are() {
     let call = Call::put("/blends/{id}/parts")
         .parameter("id", "a/b")
         .query("dry", "a b")
-        .header("X-Why", "test")
+        .header("X-Why", "café")
         .body(body);
     let reply = call.send(&client, &Context::default()).await.unwrap();
     assert_eq!(reply.status, 201);
@@ -26,7 +26,7 @@ async fn a_call_is_signed_and_written_as_others_are() {
     );
     let headers = &mock.calls()[0].headers;
     assert_eq!(headers["authorization"], "Bearer s3cret-token");
-    assert_eq!(headers["x-why"], "test");
+    assert_eq!(headers["x-why"], "café");
 }
 
 #[tokio::test]

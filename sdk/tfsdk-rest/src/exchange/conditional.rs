@@ -26,7 +26,8 @@ impl Exchange<'_> {
         let update = self.update_behind(operation);
         let takes_tag = update.unwrap_or(operation).if_match.filter(IfMatch::is_tag);
         let version = takes_tag.and_then(|_| private.etag());
-        let mut condition = version.and_then(|version| Some((IF_MATCH, version.parse().ok()?)));
+        let version = version.and_then(|tag| HeaderValue::from_bytes(tag.as_bytes()).ok());
+        let mut condition = version.map(|tag| (IF_MATCH, tag));
         if update.is_none() && !etag::is_withheld(operation, private) {
             request.headers.extend(condition.take());
         }

@@ -141,7 +141,8 @@ impl<'a> Attempt<'a> {
     pub fn set_header(&mut self, name: &str, value: &str) -> Outcome {
         let header = HeaderName::try_from(name).ok();
         let header = header.filter(|header| !TRANSPORT_HEADERS.contains(header));
-        let Some((header, mut value)) = header.zip(HeaderValue::try_from(value).ok()) else {
+        let Some((header, mut value)) = header.zip(HeaderValue::from_bytes(value.as_bytes()).ok())
+        else {
             return Err(bug(&format!(
                 "the header {name:?}, whose name or value is not allowed"
             )));

@@ -62,7 +62,7 @@ impl Outgoing {
         for (name, value) in &self.headers {
             let header = HeaderName::try_from(name.as_str()).ok();
             let header = header.filter(|one| !TRANSPORT_HEADERS.contains(one));
-            let Some((header, value)) = header.zip(HeaderValue::try_from(value.as_str()).ok())
+            let Some((header, value)) = header.zip(HeaderValue::from_bytes(value.as_bytes()).ok())
             else {
                 return Err(Failure::new(format!(
                     "A provider hook set the header {name:?}, whose name or value is not \

@@ -23,10 +23,10 @@ pub(super) fn user_agent(
     }
     let appended = environment(APPENDED).unwrap_or_default();
     let appended = appended.trim();
-    if !appended.is_empty() && HeaderValue::from_str(appended).is_ok() {
+    if !appended.is_empty() && HeaderValue::from_bytes(appended.as_bytes()).is_ok() {
         text.push_str(&format!(" {appended}"));
     }
-    match HeaderValue::from_str(&text) {
+    match HeaderValue::from_bytes(text.as_bytes()) {
         Ok(_) => text,
         Err(_) => format!("terraform-provider-{}", declaration.name),
     }
@@ -39,7 +39,10 @@ pub(super) fn headers(declaration: &Provider, terraform: &str) -> HeaderMap {
         let value = value
             .replace("{version}", declaration.version)
             .replace("{terraform_version}", terraform);
-        if let (Ok(name), Ok(value)) = (name.parse::<HeaderName>(), HeaderValue::from_str(&value)) {
+        if let (Ok(name), Ok(value)) = (
+            name.parse::<HeaderName>(),
+            HeaderValue::from_bytes(value.as_bytes()),
+        ) {
             headers.insert(name, value);
         }
     }

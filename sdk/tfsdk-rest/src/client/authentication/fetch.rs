@@ -206,7 +206,7 @@ impl TokenSource {
         }
         let mut request = http
             .request(method.clone(), url)
-            .header(USER_AGENT, &settings.user_agent)
+            .header(USER_AGENT, settings.user_agent.as_bytes())
             .headers(usual_headers(address, settings))
             .header(ACCEPT, "application/json");
         if let Some((token_request, audience)) = token_request {

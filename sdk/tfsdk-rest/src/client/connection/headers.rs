@@ -45,7 +45,7 @@ pub(super) fn read(
         if TRANSPORT_HEADERS.contains(&known) {
             return Err(wrong("is managed by the HTTP client and cannot be set"));
         }
-        let mut text = HeaderValue::from_str(&value)
+        let mut text = HeaderValue::from_bytes(value.as_bytes())
             .map_err(|_| wrong("has a value with invalid characters"))?;
         text.set_sensitive(true);
         secrets.add(&value);

@@ -206,8 +206,9 @@ fn headers_come_from_the_block_or_the_environment() {
     assert_eq!(found.headers["x-a"], "1");
     assert_eq!(found.headers["x-b"], "two: 2");
     assert_eq!(found.secrets.mask("it is two: 2"), "it is (sensitive)");
-    let config = Value::object([("headers", Value::map([("X-C", Value::from("3"))]))]);
+    let config = Value::object([("headers", Value::map([("X-C", Value::from("Zoë"))]))]);
     let found = connections(&ALL, &config, &lines).unwrap();
+    assert_eq!(found.headers["x-c"], "Zoë");
     assert_eq!(found.headers.len(), 1);
     assert!(found.headers["x-c"].is_sensitive());
 }

@@ -140,7 +140,7 @@ pub(super) fn headers(
     let pair = |(name, text): &(String, String)| format!("{name}={text}");
     let cookies = Vec::from_iter(cookies.iter().map(pair));
     // Text without control characters is always a valid header value.
-    if let Ok(value) = HeaderValue::try_from(cookies.join("; "))
+    if let Ok(value) = HeaderValue::from_bytes(cookies.join("; ").as_bytes())
         && !cookies.is_empty()
     {
         headers.push((COOKIE, value));

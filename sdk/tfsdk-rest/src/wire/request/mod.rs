@@ -200,7 +200,7 @@ impl Request {
             Some((body, media_type)) => (Some(body), media_type),
             None => (None, "application/json".to_owned()),
         };
-        let media_type = HeaderValue::try_from(media_type).map_err(|_| {
+        let media_type = HeaderValue::from_bytes(media_type.as_bytes()).map_err(|_| {
             Failure::new(format!(
                 "{:?} is not a valid media type. Report this to the provider's maintainer.",
                 operation.media_type

@@ -231,7 +231,9 @@ mod tests {
     }
 
     fn strongest(values: &[String]) -> Option<Challenge> {
-        let values = values.iter().filter_map(|text| text.parse().ok());
+        let values = values
+            .iter()
+            .filter_map(|text| text.as_bytes().try_into().ok());
         Challenge::strongest(&values.map(|value| (WWW_AUTHENTICATE, value)).collect())
     }
 

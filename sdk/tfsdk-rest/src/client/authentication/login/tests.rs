@@ -11,7 +11,7 @@ use std::time::Duration;
 fn response(headers: &[(&'static str, &str)], body: &str) -> Response {
     let headers = headers
         .iter()
-        .filter_map(|(name, value)| Some((name.parse().ok()?, value.parse().ok()?)));
+        .filter_map(|(name, value)| Some((name.parse().ok()?, value.as_bytes().try_into().ok()?)));
     Response {
         body: body.into(),
         ..Response::new(200, &headers.collect())

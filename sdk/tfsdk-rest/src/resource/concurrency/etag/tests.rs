@@ -48,10 +48,21 @@ fn conditions(mock: &Mock) -> Vec<String> {
         .map(|call| {
             call.headers
                 .get("if-match")
-                .map_or("", |tag| tag.to_str().unwrap())
+                .map_or("", |tag| str::from_utf8(tag.as_bytes()).unwrap())
                 .to_owned()
         })
         .collect()
+}
+
+#[tokio::test]
+async fn a_tag_that_is_not_ascii_is_sent_back() {
+    let mock = Mock::start(|call| {
+        let note = call.line.starts_with("GET").then_some("hot");
+        stored("Tea", note, 0).header("etag", "\"thé\"")
+    })
+    .await;
+    remove_note(&TAGGED, &mock).await;
+    assert_eq!(conditions(&mock), ["\"thé\""]);
 }
 
 #[tokio::test]

@@ -196,7 +196,7 @@ async fn send_parent(write: Write<'_>, parent: &Parent, body: &Json) -> Result<R
         .retain(|(name, _)| *name != http::header::IF_MATCH);
     if let Some(etag) = parent.read.response.header("etag")
         && etag.starts_with('"')
-        && let Ok(value) = http::HeaderValue::from_str(&etag)
+        && let Ok(value) = http::HeaderValue::from_bytes(etag.as_bytes())
     {
         request.headers.push((http::header::IF_MATCH, value));
     }
