@@ -28,6 +28,18 @@ pub(super) fn set(project: &Project, arguments: &[&str], code: i32) -> Printed {
 }
 
 #[test]
+fn a_file_with_carriage_returns_and_a_first_comment_keeps_its_entries() {
+    let project = ovens();
+    let entry = "resources:\r  oven:\r    attributes:\r      name: {replace: true}\r";
+    project.write("mapping.yaml", &format!("# Mine\rversion: 7\r{entry}"));
+    let line = "resources: {oven: {attributes: {name: {sensitive: true}}}}";
+    set(&project, &[line], 0);
+    let model = project.json("model");
+    let name = &model["resources"]["acme_oven"]["attributes"]["name"];
+    assert_eq!([&name["replaces"], &name["sensitive"]], [true, true]);
+}
+
+#[test]
 fn a_line_is_merged_once_with_its_reason_and_shows_its_effect_and_its_question() {
     let project = ovens();
     let arguments = [FOLLOW_UP, "--because", "api/warm.go"];

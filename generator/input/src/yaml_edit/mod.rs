@@ -116,7 +116,7 @@ fn shorthand(keys: &[String]) -> Option<&'static str> {
 /// # Errors
 /// Why the text cannot be read, or which key it has twice.
 pub fn read(file: &str) -> Result<Tree, String> {
-    if !file.lines().any(is_content) {
+    if !file.split(['\n', '\r']).any(is_content) {
         return Ok(Tree::Null);
     }
     let sources = Sources::default();
