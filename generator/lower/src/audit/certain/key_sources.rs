@@ -85,6 +85,10 @@ fn source(subject: &Subject<'_>, step: Step<'_>, key: &Member<'_>) -> Option<Sou
     if is_id_obtained(subject, key) {
         return Some(Source::Known);
     }
+    // The values of the response are those of the task.
+    if task_polls(resource).next().is_some() {
+        return None;
+    }
     tried_id(subject, key)
 }
 
