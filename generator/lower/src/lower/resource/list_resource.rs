@@ -101,6 +101,7 @@ pub fn bind(
     // The plural data source reports the errors.
     let mut ignored = Sink::default();
     pagination::decide(api, list, own_list, &mut call, &mut ignored);
+    let renamed = renamed(resource, noun);
     for wanted in &list.parameters {
         let pages = call.pages_by(&wanted.name) || infer::is_page_parameter(api, list, wanted);
         let is_given = parameter::given(&call, wanted).is_some();
@@ -115,7 +116,7 @@ pub fn bind(
         };
         let name = match header_of_read.and_then(Argument::attribute) {
             Some(filling) if naming::fold(filling) == naming::fold(&name) => filling,
-            _ => renamed(resource, &name, noun).unwrap_or(renaming::renamed(entry, &name)),
+            _ => renamed.get(&name).copied().unwrap_or(renaming::renamed(entry, &name)),
         };
         let attribute = resource.attributes.get(name);
         let filters = wanted.location == Location::Query && attribute.is_some_and(is_plain);
@@ -156,13 +157,17 @@ pub fn bind(
     Some(Listing { call, element })
 }
 
-/// The new name that a rule or an entry has given the attribute `former`.
-fn renamed<'a>(resource: &'a Resource, former: &str, noun: &str) -> Option<&'a str> {
-    let (name, _) = resource.attributes.iter().find(|(_, one)| {
-        decided::has_key(one, AttributeKey::Rename)
-            && naming::root_property(&one.wire, noun).is_ok_and(|own| own.name == former)
-    })?;
-    Some(name)
+/// The names of the attributes that an entry or a rule has renamed, by their former names. Of several, the first counts.
+fn renamed<'a>(resource: &'a Resource, noun: &str) -> BTreeMap<String, &'a str> {
+    let mut names = BTreeMap::new();
+    for (name, attribute) in resource.attributes.iter() {
+        if decided::has_key(attribute, AttributeKey::Rename)
+            && let Ok(former) = naming::root_property(&attribute.wire, noun)
+        {
+            names.entry(former.name).or_insert(name.as_str());
+        }
+    }
+    names
 }
 
 /// Adds the list to a resource whose ids are in the list's elements. Nested ids count only for `refresh: list`.

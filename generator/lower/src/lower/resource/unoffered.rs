@@ -148,7 +148,8 @@ fn mark_taken(api: &Api, attributes: &mut AttributeMap, place: &Place, is_replac
 
 /// Whether the attribute or a member has a reason for a guard. Looking into the others would copy every shared object.
 fn may_need_guard(attribute: &Attribute) -> bool {
-    why_guarded(attribute).is_some() || attribute.kind.members().any(may_need_guard)
+    let has_reason = |one: &Attribute| why_guarded(one).is_some();
+    has_reason(attribute) || attribute.kind.contains(has_reason)
 }
 
 /// What the runtime does for an attribute that the update takes and omits. `None` if the mapping has not caused that, since
