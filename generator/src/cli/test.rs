@@ -375,7 +375,7 @@ fn for_types_of(model: &Provider, text: &str) -> Option<String> {
     let mut overrides: Json = source::from_yaml(text).ok()?;
     let entries = overrides.get_mut("resources")?.as_object_mut()?;
     entries.retain(|name, _| model.resources.contains_key(name));
-    serde_yaml::to_string(&overrides).ok()
+    Some(overrides.to_string())
 }
 
 fn read_overrides(path: &Path) -> Result<String, Problem> {

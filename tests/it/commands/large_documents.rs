@@ -59,8 +59,7 @@ fn a_sheet_and_an_explanation_are_those_of_the_whole_provider() {
 fn a_test_has_the_results_of_the_whole_provider_and_follows_its_own_overrides() {
     let project = bakery("{}\n");
     let results = |options: &str| {
-        let printed = project.text(&format!("test oven_rack --format json {options}"));
-        let mut results: serde_json::Value = serde_json::from_str(&printed).unwrap();
+        let mut results = project.json(format!("test oven_rack {options}").trim_end());
         results["resources"]["acme_oven_rack"].take()
     };
     let (near, whole) = (results(""), results("--verbose"));

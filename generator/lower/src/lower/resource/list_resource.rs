@@ -116,7 +116,10 @@ pub fn bind(
         };
         let name = match header_of_read.and_then(Argument::attribute) {
             Some(filling) if naming::fold(filling) == naming::fold(&name) => filling,
-            _ => renamed.get(&name).copied().unwrap_or(renaming::renamed(entry, &name)),
+            _ => renamed
+                .get(&name)
+                .copied()
+                .unwrap_or(renaming::renamed(entry, &name)),
         };
         let attribute = resource.attributes.get(name);
         let filters = wanted.location == Location::Query && attribute.is_some_and(is_plain);
