@@ -2,9 +2,8 @@
 
 use crate::lower::schema::description;
 use crate::model::{
-    Attribute, Equality, Kind, Literal, PlanRule, Presence, Reason, Returned, Sent,
+    Attribute, Equality, Fact, Handling, Kind, Literal, PlanRule, Presence, Reason, Returned, Sent,
 };
-use crate::model::{Fact, Handling};
 use crate::{naming, openapi};
 
 /// A constant: an attribute with one value, which is not in the Terraform schema.
