@@ -20,7 +20,7 @@ pub(crate) fn learn(
     let is_at_object = binding.read.iter().any(|read| read.path == operation.path);
     let has_object = (is_at_object || is_create) && operation.among.is_empty();
     if is_used(binding) && (has_object || operation.method != Method::Get) {
-        let etag = response.header("etag");
+        let etag = response.etag();
         private.get().etag = etag.filter(|etag| has_object && !etag.is_empty());
     }
 }

@@ -80,6 +80,11 @@ impl Response {
         text(&self.headers, name)
     }
 
+    /// An entity tag need not be ASCII (RFC 9110, 8.8.3).
+    pub(crate) fn etag(&self) -> Option<String> {
+        String::from_utf8(self.headers.get("etag")?.as_bytes().to_vec()).ok()
+    }
+
     /// The pause that `Retry-After` asks for.
     pub(crate) fn asked_pause(&self) -> Option<Duration> {
         let text = self.retry_after.as_deref()?;

@@ -194,7 +194,7 @@ async fn send_parent(write: Write<'_>, parent: &Parent, body: &Json) -> Result<R
     request
         .headers
         .retain(|(name, _)| *name != http::header::IF_MATCH);
-    if let Some(etag) = parent.read.response.header("etag")
+    if let Some(etag) = parent.read.response.etag()
         && etag.starts_with('"')
         && let Ok(value) = http::HeaderValue::from_bytes(etag.as_bytes())
     {
