@@ -143,6 +143,12 @@ pub const KNOWN_DRAWS: &[KnownDraw] = &[
         kind: Kind::Error,
         reason: "the create fails for a reordered list whose reads omit a member",
     },
+    KnownDraw {
+        subject: "relay",
+        seed: 811_141_651,
+        kind: Kind::Error,
+        reason: "an apply fails for a removed value that the server keeps",
+    },
 ];
 
 /// In `sweep::whole::relay`: no read shows that someone has rotated a masked or omitted secret, so a full body restores

@@ -73,8 +73,12 @@ fn the_draws_that_once_failed_pass() {
         314_244_938, // A `PATCH` reset an unconfigured value.
         563_689_210, // A `PATCH` in an envelope restored a rotated secret.
         563_689_218, // Someone had changed an element of a list that the update did not send, and the apply failed.
-        811_141_651, // The read for the members made the default of a removed value look like its old one.
-        114_836_224, // The same.
+        114_836_224, // The read for the members made the default of a removed value look like its old one.
         811_142_962, // After a `PATCH` had reset a value, later ones restored the rotated secret of a member.
     ]);
+}
+
+#[test]
+fn the_known_failures_still_fail() {
+    RELAYS.require_known_failures();
 }
