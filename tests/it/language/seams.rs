@@ -123,8 +123,7 @@ fn kept_by_stays_beside_a_key_that_decides_the_requests_again() {
         get /widgets/{id} - Widget=id,name
         put /widgets/{id} name! Widget=id,name
         delete /widgets/{id} - -";
-    let entry = "update: {call: 'PUT /widgets/{id}', body: {name: '{name}', code: '{code}'}}, \
-        attributes: {code: {sensitive: true, kept_by: omission}}";
+    let entry = "attributes: {code: {sensitive: true, kept_by: omission, replace: false}}";
     let model = regenerated(None, &document(calls), &mapping(7, entry));
     let code = &model.resources["acme_widget"].attributes["code"];
     assert_eq!(code.handling.kept_by, Some(KeptBy::Omission));
