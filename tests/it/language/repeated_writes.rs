@@ -117,3 +117,25 @@ async fn a_create_whose_find_is_ambiguous_is_not_sent() {
     assert!(error.contains("Nothing was created"), "{error}");
     assert_eq!(api.lines(), ["GET /widgets"]);
 }
+
+#[tokio::test]
+async fn a_computed_value_that_an_update_clears_is_no_unconfirmed_write() {
+    let calls = "crud /widgets name! Widget=id,name,created_at";
+    let respond = |object: &mut Json, line: &str, body: &Json| {
+        match line {
+            "POST /widgets" => {
+                *object = json!({"id": "w1", "name": body["name"], "created_at": "noon"})
+            }
+            "PUT /widgets/w1" => *object = json!({"id": "w1", "name": body["name"]}),
+            "GET /widgets/w1" => {}
+            _ => return None,
+        }
+        Some((200, object.clone()))
+    };
+    let entry = mapping(7, "attributes: {created_at: {stable: true}}");
+    let mut api = serving(&document(calls), &entry, respond).await;
+    api.converges(&json!({"name": "one"})).await;
+    let warnings = api.apply(&json!({"name": "two"})).await;
+    assert!(warnings.contains("`created_at`"), "{warnings}");
+    assert_eq!(api.apply(&json!({"name": "three"})).await, "");
+}

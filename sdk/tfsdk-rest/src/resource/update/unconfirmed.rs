@@ -115,8 +115,9 @@ pub(crate) fn warn_of_unconfirmed_values(
 /// them without returning them. `differences` are those between the plan and `stored`.
 pub(crate) fn note_omitted(written: Written<'_>, differences: &[Difference], stored: &Value) {
     for difference in differences {
-        if is_omitted(written, difference, stored) {
-            let chain = observations::chain(written.resource.declaration, &difference.path);
+        let chain = observations::chain(written.resource.declaration, &difference.path);
+        let is_computed = chain.iter().any(|one| one.presence == Presence::Computed);
+        if !is_computed && is_omitted(written, difference, stored) {
             let mut record = written.resource.private.get();
             record.unconfirmed.insert(address(&chain));
         }
