@@ -125,7 +125,7 @@ fn a_type_of_the_same_name_is_another_type() {
         ),
         &format!("{types} use y::S; pub fn f(_: S) {{}} pub struct Z; pub use std::io::Error;"),
         &[
-            "a::Error: now names std::io::error::Error",
+            "a::Error: now names core::io::error::Error",
             "a::f: signature changed",
             "a::x::S: no longer names the same item as its other paths",
         ],
