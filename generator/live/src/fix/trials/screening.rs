@@ -133,7 +133,7 @@ impl ResourceTest<'_, '_> {
             test_plan.references.contains_key(path) && !was_tried_alone
         };
         let is_amiss = judged.has_failures()
-            || !judged.symptoms().is_empty()
+            || !self.adapted(&judged).is_empty()
             || concerns_all_arguments(&judged);
         if is_amiss || undecided.is_empty() || !undecided.iter().all(was_dropped) {
             return Ok(());
