@@ -159,6 +159,7 @@ pub(crate) fn collections_in(resource: &RestResource) -> Vec<Collection<'static>
         pointer: pointer::of(one.element.at),
         config: &Value::Null,
         prior: &Value::Null,
+        whole: None,
     };
     element_types(resource)
         .into_iter()

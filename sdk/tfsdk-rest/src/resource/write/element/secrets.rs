@@ -47,6 +47,10 @@ pub(super) fn check_parent(
     {
         collection.config = write.decision.content().config;
         collection.prior = write.decision.content().prior;
+        // A stale read has got secrets as they were sent, whatever the server shows.
+        if !parent.was_stale {
+            collection.whole = parent.with_masks.pointer(&collection.pointer);
+        }
     }
     // Only the parent's own resource type says which of its properties are secrets.
     let declared = shared_object::parent_type(write.resource);

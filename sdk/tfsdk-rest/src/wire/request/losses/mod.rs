@@ -69,6 +69,8 @@ pub(crate) struct Collection<'a> {
     /// The configuration and the prior state of one element, or null.
     pub config: &'a Value,
     pub prior: &'a Value,
+    /// The collection as it was read, if the compared read lacks that element.
+    pub whole: Option<&'a Json>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -363,7 +365,7 @@ impl Search<'_> {
                 prior: &Value::Null,
                 is_replaced: read.as_array().is_some() || self.write.view != View::Merge,
                 origin: Origin::Foreign,
-                siblings: read,
+                siblings: collection.whole.unwrap_or(read),
             };
             if one.as_object().is_some() {
                 search.object(collection.attributes, &[], element);
