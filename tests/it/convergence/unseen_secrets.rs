@@ -110,7 +110,12 @@ async fn the_plan_of_an_element_fails_for_a_sibling_if_reads_hide_its_own_secret
 
 #[tokio::test]
 async fn a_sibling_without_a_secret_stops_nothing_if_reads_show_the_own() {
-    let mut api = api(&document("put", rules(&readable(), &["name"])), ELEMENTS, Store::respond).await;
+    let mut api = api(
+        &document("put", rules(&readable(), &["name"])),
+        ELEMENTS,
+        Store::respond,
+    )
+    .await;
     api.store().respond("POST /widgets", &json!({"name": "a"}));
     let config = |note| json!({"widget_id": "w1", "name": "y", "note": note, "password": "ours"});
     api.core.apply(RULE, config("old")).await.unwrap();

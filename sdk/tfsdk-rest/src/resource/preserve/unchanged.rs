@@ -40,7 +40,9 @@ pub(crate) fn spare_unchanged(write: Write<'_>, decision: &mut Decision) {
 /// Gives an expression that sees the unchanged arguments, and so may send them, the values that others have set since the plan.
 pub(crate) fn hold_changes_of_others(write: Write<'_>, decision: &mut Decision) {
     let transforms = write.exchange.transforms;
-    if !transforms.is_some_and(|transforms| transforms.sees_unchanged(write.operation)) {
+    let sees_unchanged = transforms.is_some_and(|all| all.sees_unchanged(write.operation));
+    // A create has no prior state, so every value would count as changed.
+    if !sees_unchanged || decision.phase == Phase::Create {
         return;
     }
     let before = before::before_writes(write.resource, write.exchange);
