@@ -1,10 +1,3 @@
-# warning[G311]: `GET /widgets/{id}` needs `id`, but it cannot be configured and the response of `POST /widgets` does not have it, so a new object may be orphaned
-#  --> openapi.yaml:6:5
-#   |
-# 6 |     post:
-#   |     ^^^^ a new `widget` cannot be identified
-#   |
-#   = help: set `id` to an attribute, a header or a property path of the response, or name a list that returns the object under `find`
 name: garden
 registry: acme/garden
 version: 0.1.0
