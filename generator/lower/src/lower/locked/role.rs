@@ -27,4 +27,3 @@ pub fn calls_mut(operations: &mut Operations) -> impl Iterator<Item = (Role, &mu
 pub fn call(operations: &Operations, role: Role) -> Option<&Operation> {
     calls(operations).find_map(|(other, call)| (other == role).then_some(call))
 }
-
