@@ -267,9 +267,21 @@ impl<'a, D: Driver> Lifecycle<'a, D> {
             Some(_) => format!("after importing `{}`", self.import_id()),
             None => "after the import".to_owned(),
         };
+        let applied = self.driver.attributes();
         let state = self.reimport().await?;
-        let mut plan = self.driver.plan(&self.config).await?;
+        let imported = self.driver.attributes();
+        let plan = self.driver.plan(&self.config).await;
         self.driver.set_state(state);
+        let mut plan = match plan {
+            // The provider stops the update that sends the unread values, if that may erase another one.
+            Err(failure)
+                if failure.cause == Cause::ProviderError
+                    && self.lacks_only_unread(&imported, &applied) =>
+            {
+                return Ok(());
+            }
+            plan => plan?,
+        };
         plan.changes
             .retain(|(path, _)| !self.case.is_not_imported(path));
         let is_partly_unread = !self.case.not_imported.is_empty() || has_empty_object(&self.config);
@@ -278,6 +290,19 @@ impl<'a, D: Driver> Lifecycle<'a, D> {
             Action::Update if plan.changes.is_empty() && is_partly_unread => Ok(()),
             _ => Err(self.unexpected(&when, plan)),
         }
+    }
+
+    /// Whether the `imported` object differs from the `applied` one in some arguments, and no read returns any of those.
+    fn lacks_only_unread(&self, imported: &Json, applied: &Json) -> bool {
+        let arguments = self.config.as_object().into_iter().flatten();
+        let differing = Vec::from_iter(
+            arguments.filter(|(name, _)| imported[name.as_str()] != applied[name.as_str()]),
+        );
+        let is_unread = |name: &str| {
+            let mut paths = self.case.not_imported.iter();
+            paths.any(|path| path.split('.').next() == Some(name))
+        };
+        !differing.is_empty() && differing.iter().all(|(name, _)| is_unread(name))
     }
 
     async fn drift(&mut self) -> Result<Verdict, Failure> {
