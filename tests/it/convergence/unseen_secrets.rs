@@ -243,7 +243,9 @@ async fn a_full_update_stops_for_a_string_that_an_import_could_not_read() {
         api.converges(&json!({"name": name})).await;
     }
     api.import("w1").await;
-    fails_plan(&mut api, WIDGET, json!({"name": "c"}), "motto").await;
+    let stop = api.core.plan(WIDGET, json!({"name": "c"})).await;
+    let error = stop.expect_err("a stop").to_string();
+    assert!(error.contains("may erase a value: `motto`"), "{error}");
     api.apply(&json!({"name": "c", "motto": ""})).await;
     api.converges(&json!({"name": "d"})).await;
     api.converges(&json!({"name": "e"})).await;

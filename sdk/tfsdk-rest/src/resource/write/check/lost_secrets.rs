@@ -260,9 +260,13 @@ pub(crate) fn require_none(write: Write<'_>, losses: BTreeSet<Loss>) -> Result<(
     let names = BTreeSet::from_iter(losses.iter().map(|loss| loss.name.as_str()));
     let names = Vec::from_iter(names).join("`, `");
     let names = plain_text::one_line(&names, 300);
+    let noun = match loss.cause {
+        Cause::Unimported => "value",
+        _ => "secret",
+    };
     let failure = super::unsent(
         write,
-        &format!("it may erase a secret: `{names}`. {}", reason(loss)),
+        &format!("it may erase a {noun}: `{names}`. {}", reason(loss)),
     )
     .or_advise(&way_on(loss))
     .stopping(Stop::Secret);
@@ -274,6 +278,10 @@ pub(crate) fn require_none(write: Write<'_>, losses: BTreeSet<Loss>) -> Result<(
     }
     let (condition, fact) = match loss.cause {
         Cause::Digest => ("reads return this secret itself", Trait::KeptBy("mask")),
+        Cause::Unimported => (
+            "the API keeps this value when a request omits it",
+            Trait::KeptBy("omission"),
+        ),
         _ => (
             "the API keeps this secret when a request omits it",
             Trait::KeptBy("omission"),
@@ -300,6 +308,7 @@ fn reason(loss: &Loss) -> String {
     let problem = match loss.cause {
         Cause::Masked => "the API does not show the secret's real value".to_owned(),
         Cause::Unread => "no read shows whether that has the secret".to_owned(),
+        Cause::Unimported => "the import could not read the value".to_owned(),
         Cause::Digest => "the API shows a value that may be only a digest of the secret".to_owned(),
         Cause::Unversioned(version) => {
             format!("the write-only value is sent only when `{version}` changes")
@@ -318,6 +327,7 @@ fn way_on(loss: &Loss) -> String {
             "Change `{version}` in the same apply. That sends the configured value, or removes the secret if there is none."
         ),
         Cause::SetApart => format!("Change `{}` in the same apply, or make this change outside Terraform.", loss.address),
+        Cause::Unimported => format!("Configure `{}` with the value that the object has, or with \"\" if it has none.", loss.address),
         _ if loss.is_foreign => {
             "Make this change outside Terraform, or manage that element with its secret in the same resource.".to_owned()
         }

@@ -88,6 +88,8 @@ pub(crate) struct Loss {
 pub(crate) enum Cause {
     Masked,
     Unread,
+    /// It is no secret, but an import could not read it.
+    Unimported,
     Digest,
     /// It is write-only, and this version attribute does not change.
     Unversioned(&'static str),

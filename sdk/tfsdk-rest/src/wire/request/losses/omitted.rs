@@ -50,9 +50,12 @@ impl Search<'_> {
         if !is_secret && !holds_unread {
             return self.masks_in(attribute, chain, value, object);
         }
-        if let Some(cause) = self.cause(attribute, chain, value, object) {
-            self.add(chain, &[], cause, value.origin);
-        }
+        let cause = match self.cause(attribute, chain, value, object) {
+            None => return,
+            Some(Cause::Unread) if is_unimported && !may_be_secret(attribute) => Cause::Unimported,
+            Some(cause) => cause,
+        };
+        self.add(chain, &[], cause, value.origin);
     }
 
     /// Why the object may have the omitted secret; `None` if it has none, or is meant to lose it.
