@@ -41,7 +41,7 @@ Members are added and removed one at a time:
   /resources/hosting_site/attributes/editors/wire: "/editors/*/login"
   /resources/hosting_site/operations/then/0/call/path_parameters/login: "editors.added"
 A field is read at an endpoint of its own:
-  /resources/hosting_site/operations/then/0/call/always: ["visits"]
+  /resources/hosting_site/operations/then/0/role/read: ["visits"]
   /resources/hosting_site/attributes/visits/presence: "computed"
 Requests take an id and responses return an object:
   /resources/hosting_site/attributes/owner_id/wire: "/owner/id"
