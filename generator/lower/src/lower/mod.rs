@@ -10,6 +10,7 @@
 //! | Question | Modules |
 //! | --- | --- |
 //! | Has the mapping decided this, so that a rule stands back? | `decided` |
+//! | Which lines work only without the conventions? | `needed_undos` |
 //! | Which names and shapes does the previous model pin (`Pinned`)? | `previous` |
 //! | Which validators, formats and values does one schema have? | `schema` |
 //! | Which operation or response property does the mapping name? | `reference` |
@@ -45,6 +46,7 @@ mod invocation;
 mod lifecycle;
 pub(crate) mod lint;
 mod locked;
+mod needed_undos;
 mod operation;
 mod overrides;
 pub(crate) mod pages;
@@ -151,7 +153,7 @@ pub(crate) fn lower_part(
     fallback: &str,
     sink: &mut Sink,
 ) -> (Provider, Known, Inferred) {
-    assembly::needed_undos::lower(mapping, sink, |mapping, sink| {
+    needed_undos::lower(mapping, sink, |mapping, sink| {
         run_passes(only, previous, api, mapping, fallback, sink)
     })
 }

@@ -14,7 +14,6 @@
 //! | What is added to the finished types? | `expressions`, `constraints`, `twins`, `import_lists`, `custom` |
 //! | Is a text in braces a misspelled placeholder? | `braces` |
 //! | Does a mapping key have no effect? | `ineffective_keys`, `used_keys`, `other_values` |
-//! | Which lines work only without the conventions? | `needed_undos` |
 
 mod braces;
 mod constraints;
@@ -22,7 +21,6 @@ pub mod custom;
 mod expressions;
 pub mod import_lists;
 mod ineffective_keys;
-pub mod needed_undos;
 mod other_values;
 mod overruled;
 mod pairing;

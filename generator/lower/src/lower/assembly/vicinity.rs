@@ -7,12 +7,12 @@
 //! circuit        is left out
 //! ```
 
-use super::needed_undos::is_within;
 use super::pairing;
 use crate::diagnostic::{Code, Diagnostic, Severity, Sink, Target};
 use crate::infer::{self, Proposal};
 use crate::lower::context::Context;
 use crate::lower::lifecycle::then;
+use crate::lower::needed_undos::is_within;
 use crate::mapping::Mapping;
 use crate::source::Position;
 use std::cell::RefCell;

@@ -42,7 +42,7 @@ use crate::lower::context::Subject;
 use crate::lower::context::trial::Trial;
 use crate::lower::operation::needed_parameters;
 use crate::lower::provider::path_defaults;
-use crate::lower::{resource, suspicion};
+use crate::lower::{needed_undos, resource, suspicion};
 use crate::model::Resource;
 use crate::openapi::Api;
 
@@ -55,6 +55,27 @@ pub fn lower(
     sink: &mut Sink,
 ) -> Result<Resource, String> {
     let inferred = try_lower(subject, variant);
+    // A merge would take such a line for one about an attribute that only the lock has.
+    if lock.keeps_any()
+        && let Some(entry) = subject.entry
+        && let Some(undone) = needed_undos::in_entry(entry, &inferred.sink)
+    {
+        let subject = subject.with_entry(Some(&undone));
+        let inferred = try_lower(subject, variant);
+        if inferred.outcome.is_ok() && !inferred.sink.has_errors() {
+            return with_lock(subject, lock, variant, inferred, sink);
+        }
+    }
+    with_lock(subject, lock, variant, inferred, sink)
+}
+
+fn with_lock(
+    subject: Subject<'_>,
+    lock: &Lock<'_>,
+    variant: Option<&str>,
+    inferred: Trial<Result<Resource, String>>,
+    sink: &mut Sink,
+) -> Result<Resource, String> {
     let Some(mut merged) = try_merge(subject, lock, variant, inferred.outcome.as_ref().ok()) else {
         return inferred.adopt(sink);
     };

@@ -8,7 +8,7 @@
 
 use crate::diagnostic::{Diagnostic, Severity, Sink, Target};
 use crate::lower::decided;
-use crate::mapping::{AttributeMapping, Mapping};
+use crate::mapping::{AttributeMapping, Mapping, ResourceMapping};
 use crate::source::Position;
 
 /// The result of `lower` with the fewest errors, for `mapping` or a copy in which some lines undo conventions.
@@ -45,10 +45,7 @@ enum Reach {
 
 /// Returns whether any line has changed.
 fn undo_blamed(mapping: &mut Mapping, sink: &Sink, reach: Reach) -> bool {
-    let is_blamed = |line: &Position| {
-        let mut labels = errors(sink).flat_map(|error| &error.labels);
-        labels.any(|label| matches!(&label.target, Target::Node(at, _) if is_within(at, line)))
-    };
+    let is_blamed = |line: &Position| is_blamed(sink, line);
     let mut blamed = Vec::<&mut AttributeMapping>::new();
     for entry in mapping
         .resources
@@ -75,6 +72,29 @@ fn undo_blamed(mapping: &mut Mapping, sink: &Sink, reach: Reach) -> bool {
         .iter_mut()
         .filter(|rule| is_blamed(&rule.position));
     blamed.extend(rules.map(|rule| &mut rule.settings));
+    undo(blamed)
+}
+
+/// A copy of `entry` in which the lines with an error undo conventions. `None` if there is no such line.
+pub fn in_entry(entry: &ResourceMapping, sink: &Sink) -> Option<ResourceMapping> {
+    errors(sink).next()?;
+    let mut entry = entry.clone();
+    let lines = entry.attributes.values_mut();
+    undo(
+        lines
+            .filter(|line| is_blamed(sink, &line.position))
+            .collect(),
+    )
+    .then_some(entry)
+}
+
+fn is_blamed(sink: &Sink, line: &Position) -> bool {
+    let mut labels = errors(sink).flat_map(|error| &error.labels);
+    labels.any(|label| matches!(&label.target, Target::Node(at, _) if is_within(at, line)))
+}
+
+/// Returns whether any line has changed.
+fn undo(mut blamed: Vec<&mut AttributeMapping>) -> bool {
     blamed.retain(|line| !line.undoes_conventions && !decided::states_keep(line));
     for line in &mut blamed {
         line.undoes_conventions = true;
