@@ -14,7 +14,7 @@
 - {tray: {data_sources: {many: false}}, shows: "== tray\ndata.trays: removed\n\n"}
 - {tray: {data_sources: {one: {by: [note]}}}, shows: "[note]"}
 - {tray: {derived: {path: "trays/{id}"}}, shows: "state.derived.path: (default) -> trays/{id}"}
-- {tray: {schema_version: 1, upgrades: {"0": {drop: [old]}}}, shows: "state.upgrades.0.stated.0.drop"}
+- {tray: {schema_version: 1, upgrades: {"0": {drop: [old]}}}, shows: "the upgrade of existing states has changed"}
 - {tray: {gone: [404]}, shows: gone}
 - {tray: {gone: [410]}, shows: gone}
 - {tray: {gone: [410, 404]}, shows: gone}
