@@ -144,7 +144,7 @@ async fn a_removed_key_with_a_masked_value_never_becomes_the_servers_own() {
         .await;
     let config = json!({"name": "a", "passes": {"ann": "one"}});
     for _ in 0..2 {
-        api.apply(&config).await;
+        assert!(api.fails(&config).await.contains("still returns a value"));
         assert_eq!(api.plan(&config).await.action, Action::Update);
     }
 }
