@@ -4,7 +4,7 @@ use crate::surface::surface;
 use gen_lower::evolve::Lock;
 use gen_lower::{Inputs, understand};
 use gen_model::diagnostic::Sink;
-use gen_model::model::{Attribute, Kind, Presence, Provider, Sent};
+use gen_model::model::{Attribute, Kind, Presence, Provider, Reset, Sent};
 use gen_model::source::Sources;
 use serde_json::{Value, json};
 use std::path::Path;
@@ -360,6 +360,51 @@ fn a_restated_id_stays_computed() {
         Lowered::of(&mapping).presence("wheel", "id"),
         Some(Presence::Computed)
     );
+}
+
+#[test]
+fn an_id_replaces_the_key_that_the_search_has_found() {
+    let document = include_str!("local_lines_paired.yaml");
+    for id in ["id", "name"] {
+        let mapping = json!({"resources": {"firing": {"at": "/firings", "id": id}}});
+        let model = Lowered::after(None, document, &mapping).model;
+        let firing = &model.resources["acme_firing"];
+        assert_eq!(firing.import, [id]);
+        for call in [&firing.operations.read, &firing.operations.delete] {
+            assert_eq!(call.as_ref().unwrap().path_parameters["job"], id);
+        }
+    }
+}
+
+#[test]
+fn a_restated_replacement_keeps_the_default() {
+    let document = include_str!("local_lines_paired.yaml");
+    let reset = |lowered: &Lowered| lowered.attribute("firing", "cone").unwrap().reset.clone();
+    let inferred = Lowered::after(None, document, &json!({}));
+    assert!(matches!(reset(&inferred), Some(Reset::To(_))));
+    for form in [entry, rule] {
+        let mapping = form("firing", "cone", &json!({"replace": true}));
+        let mut stated = Lowered::after(None, document, &mapping);
+        assert_eq!(reset(&stated), reset(&inferred));
+
+        // Earlier releases dropped it, and objects with another value must not be replaced now.
+        let firing = stated.model.resources.get_mut("acme_firing").unwrap();
+        firing.attributes.find_mut("cone").unwrap().reset = None;
+        let locked = Lowered::after(Some(stated.model), document, &mapping);
+        assert_eq!(reset(&locked), None);
+    }
+}
+
+#[test]
+fn a_list_keeps_an_attribute_that_the_type_does_not_fit() {
+    let keys = json!({"type": "list(integer)", "rename": "staff"});
+    let stated = Lowered::of(&entry("kiln", "editors", &keys));
+    assert_eq!(
+        stated.attribute("kiln", "staff").unwrap().kind,
+        Kind::List(Box::new(Kind::Integer))
+    );
+    let listed = &stated.model.data_sources["acme_kilns"].attributes;
+    assert!(listed.find("staff.name").is_some());
 }
 
 #[test]

@@ -83,11 +83,12 @@ pub fn apply(attributes: &mut AttributeMap, resource: &str, entries: &Entries, s
 }
 
 /// Applies a resource's entries to the attributes of its data source, without the keys about requests and plans.
+/// Only a data source with its own entry has a `sink`.
 pub fn apply_to_data_source(
     attributes: &mut AttributeMap,
     name: &str,
     entries: &Entries,
-    sink: &mut Sink,
+    sink: Option<&mut Sink>,
 ) {
     let mut read = Entries::new();
     for (address, entry) in entries.iter().filter(|(_, entry)| !entry.extra) {
@@ -129,7 +130,32 @@ pub fn apply_to_data_source(
         };
         read.insert(address.clone(), entry);
     }
-    apply(attributes, name, &read, sink);
+    if let Some(sink) = sink {
+        return apply(attributes, name, &read, sink);
+    }
+    for (address, entry) in super::renaming::in_order(&read) {
+        let entry = fitted(entry, attributes.find(address));
+        let segments = Vec::from_iter(address.split('.'));
+        // A list may lack an attribute of its resource.
+        let _ = apply_at(attributes, &segments, &entry, Around::Object);
+    }
+}
+
+/// The part of a resource's entry that fits the `listed` attribute. A list may have objects where the resource has their
+/// names, and then keeps its own type.
+fn fitted(entry: &AttributeMapping, listed: Option<&Attribute>) -> AttributeMapping {
+    let fits = |one: &Attribute| change(&mut one.clone(), entry, Around::Object).is_ok();
+    if entry.ignore || listed.is_none_or(fits) {
+        return entry.clone();
+    }
+    AttributeMapping {
+        rename: entry.rename.clone(),
+        sensitive: entry.sensitive,
+        returned: entry.returned,
+        description: entry.description.clone(),
+        deprecated: entry.deprecated.clone(),
+        ..AttributeMapping::default()
+    }
 }
 
 /// Removes each `from` whose property the elements of a list lack, so that they keep their own attribute of that name.

@@ -40,11 +40,14 @@ pub fn set(attribute: &mut Attribute, entry: &AttributeMapping) {
     let shows_default = entry.returned == Some(true)
         && attribute.presence == Presence::Optional
         && matches!(attribute.reset, Some(Reset::To(_)));
+    // The reset of an argument that replaces anyway has been decided for that case.
+    let starts_replacing =
+        entry.replace == Some(true) && (!attribute.replaces || entry.is_undocumented());
     if is_server_owned
         || entry.clear.is_some()
         || entry.defaults_to_null()
         || entry.sensitive == Some(true)
-        || entry.replace == Some(true) && !shows_default
+        || starts_replacing && !shows_default
     {
         attribute.keep_when_removed();
     }

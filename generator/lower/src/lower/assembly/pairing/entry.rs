@@ -4,10 +4,11 @@ use crate::fit::paths;
 use crate::infer::{self, Proposal};
 use crate::lower::context::Context;
 use crate::lower::operation::tasks;
-use crate::lower::reference::lookup;
+use crate::lower::reference::{lookup, stated_path};
 use crate::mapping::{Id, Mapping, OperationMapping, ResourceMapping};
 use crate::model::data::Paired;
 use crate::model::{Reason, Told};
+use crate::openapi::Operation;
 use crate::source::Sources;
 
 /// The user's entry, completed with the keys that the search found. `None` if the search found none.
@@ -26,6 +27,11 @@ pub fn with_paired(
         .create
         .as_ref()
         .filter(|step| has_call(step, proposal.create))?;
+    if let Some(id) = user_entry.and_then(|entry| entry.identity.id.as_ref())
+        && let Id::Attributes(names) = &id.value
+    {
+        release_keys(context, proposal, &mut paired, names.len());
+    }
     let mut entry = user_entry
         .cloned()
         .unwrap_or_else(|| ResourceMapping::at(&paired.position));
@@ -59,6 +65,45 @@ pub fn with_paired(
         entry.attributes = paired.attributes;
     }
     Some(entry)
+}
+
+/// Restores the document's names for the last `count` parameters of the item's path, which the user's `id` fills. The
+/// search has written its own keys there, as in `/jobs/{id}` for `/jobs/{job}`, and a placeholder would win over `id`.
+fn release_keys(
+    context: Context<'_>,
+    proposal: &Proposal,
+    paired: &mut ResourceMapping,
+    count: usize,
+) {
+    let (item, step) = match proposal.read {
+        Some(read) => (Some(read), &paired.read),
+        None => (proposal.delete, &paired.delete),
+    };
+    let has_key = |item: &&Operation| infer::key(&item.path).ends_with("{}");
+    let Some(item) = context.operation(item).filter(has_key) else {
+        return;
+    };
+    let last = Vec::from_iter(infer::parameters(&item.path).into_iter().rev().take(count));
+    let mut keys = stated_path::bound(step.as_ref(), item);
+    keys.retain(|parameter, _| last.contains(parameter));
+    for (step, index) in [
+        (&mut paired.read, proposal.read),
+        (&mut paired.update, proposal.update),
+        (&mut paired.delete, proposal.delete),
+    ] {
+        let Some(operation) = context.operation(index) else {
+            continue;
+        };
+        let bound = stated_path::bound(step.as_ref(), operation);
+        let Some(call) = step.as_mut().and_then(|step| step.call.as_mut()) else {
+            continue;
+        };
+        for (parameter, key) in &keys {
+            if bound.get(parameter) == Some(key) {
+                *call = call.replace(&format!("{{{key}}}"), &format!("{{{parameter}}}"));
+            }
+        }
+    }
 }
 
 /// Whether the search has found the `id` at a path that the document lacks, such as a key of a map, or in place of a

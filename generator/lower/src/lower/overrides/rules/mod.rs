@@ -259,13 +259,8 @@ impl Settings<'_> {
             if !has_own_entry {
                 entry::forget_unlisted_sources(attributes, &mut entries);
             }
-            let mut discarded = Sink::default();
-            entry::apply_to_data_source(
-                attributes,
-                &self.name,
-                &entries,
-                if has_own_entry { sink } else { &mut discarded },
-            );
+            let sink = has_own_entry.then_some(sink);
+            entry::apply_to_data_source(attributes, &self.name, &entries, sink);
         } else {
             entry::apply(attributes, &self.name, &entries, sink);
             for relation in self.entry.iter().flat_map(|entry| &entry.relations) {
