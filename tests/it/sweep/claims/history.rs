@@ -24,6 +24,8 @@ pub struct Step {
     /// `None` if the plan has failed.
     pub action: Option<Action>,
     pub error: Option<String>,
+    /// The error of a first attempt that has advised to apply again. The step then spans both attempts.
+    pub first_error: Option<String>,
     /// Without those of the refresh before it.
     pub exchanges: Vec<Exchange>,
 }
@@ -193,6 +195,22 @@ impl Run {
         Ok(self.end(step, result))
     }
 
+    /// Follows the advice for a removed value that may have returned to the server's default.
+    async fn apply_as_advised(&mut self, config: &Json) -> Result<Step, Failure> {
+        let mut step = self.apply(config).await?;
+        step.first_error = step
+            .error
+            .take_if(|error| error.contains("If it is the API's default, apply again."));
+        if step.first_error.is_some() {
+            let second = self.apply(config).await?;
+            step.error = second.error;
+            [_, step.stored[1]] = second.stored;
+            [_, step.states[1]] = second.states;
+            step.exchanges.extend(second.exchanges);
+        }
+        Ok(step)
+    }
+
     async fn import(&mut self, format: &str) -> Result<Step, Failure> {
         let step = self.begin().await?;
         let mut id = if format.contains('{') {
@@ -342,7 +360,7 @@ impl History {
             ..Self::default()
         };
         for (index, config) in subject.configs.iter().enumerate() {
-            history.applies.push(run.apply(config).await?);
+            history.applies.push(run.apply_as_advised(config).await?);
             if index == 1 {
                 run.revisit(&mut history, import_format, subject.is_named)
                     .await?;
@@ -402,6 +420,9 @@ impl fmt::Display for History {
                 "{:?} {} {:?}",
                 step.action, step.configs[1], step.error
             )?;
+            if let Some(error) = &step.first_error {
+                writeln!(formatter, "  first attempt: {error:?}")?;
+            }
             for exchange in &step.exchanges {
                 writeln!(formatter, "    {}", exchange.request.summary())?;
             }

@@ -93,6 +93,7 @@ fn rare_combinations_are_stated_truly() {
             "a default of a value that only a follow-up request sends",
         ),
         (771_000_801, "a shared collection whose default is null"),
+        (811_141_162, "a removed flag whose unseen default is true"),
     ] {
         assert_eq!(check(seed, false).unwrap().faults, [""; 0], "{combination}");
     }

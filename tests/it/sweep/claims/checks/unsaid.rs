@@ -19,6 +19,10 @@ pub(super) const PROMISES: &[(&[&str], &[Meaning])] = &[
 
 const OF_SHEET: &[Meaning] = &[
     ("(each step succeeds)", succeeds),
+    (
+        "(only an ambiguous flag takes two applies)",
+        repeats_rightly,
+    ),
     ("(each request has a row)", has_all_requests),
     ("(each input is named)", names_all_inputs),
     (
@@ -56,6 +60,30 @@ fn succeeds(claim: &Claim<'_>) -> Verdict {
             .any(|address| is_replacing(claim, step, address));
         let destroys = step.action == Some(Action::Delete) || replaces && !step.states[0].is_null();
         step.error.is_none() || may_refuse && destroys || lacks_requirement(claim, step)
+    })
+}
+
+/// A removed flag that stays true may have been kept, or reset to a default of true. Unless a create has shown that
+/// default, the provider cannot distinguish the two, and fails once. Nothing else may need a second apply.
+fn repeats_rightly(claim: &Claim<'_>) -> Verdict {
+    let applies = &claim.history.applies;
+    let repeated = applies
+        .iter()
+        .filter_map(|step| Some((step, step.first_error.as_ref()?)));
+    each(repeated, |(step, error)| {
+        let is_ambiguous = |address: &str| {
+            let hides_default = !applies[0].configured(address)[1].is_empty();
+            let stored = claim.stored(step, address);
+            claim.sheet.says_of(address, &["bool, %"])
+                && hides_default
+                && step.removes(address)
+                && stored.iter().all(|value| value.contains("true"))
+        };
+        let is_explained = |one: &str| {
+            let mut flags = claim.sheet.arguments().filter(|name| is_ambiguous(name));
+            flags.any(|name| one.contains(&format!("`{name}` was removed")))
+        };
+        each(error.split("error: ").skip(1), is_explained) == Some(true)
     })
 }
 
