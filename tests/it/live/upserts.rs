@@ -119,6 +119,8 @@ fn a_create_that_returns_the_first_of_two_test_objects_leaves_nothing() {
     });
     fill(&shop, &["kind"], json!([{"kind": "wall"}]));
     assert_eq!(harmless_run(&shop, "shelf", 0)["passed"], 1);
+    // The experiment has a second object of its own.
+    assert_eq!(sound(&harmless_run(&shop, "shelf --fix --explore", 0)), 1);
 }
 
 #[test]

@@ -203,12 +203,15 @@ fn no_foreign_object_changes_and_the_mapping_converges() {
 #[test]
 #[ignore = "slow"]
 fn each_known_failure_still_occurs_on_its_seed() {
-    for (failure, seed) in KnownLive::SEEDS {
-        assert!(
-            check(*seed).unwrap().contains(failure),
+    let fault = |(failure, seed): &(KnownLive, u64)| match check(*seed) {
+        Ok(excused) if excused.contains(failure) => None,
+        Ok(_) => Some(format!(
             "{failure:?} does not occur with SEED={seed}: delete the entry, or give it another seed"
-        );
-    }
+        )),
+        Err(why) => Some(format!("SEED={seed} HAZARDS=1: {why}")),
+    };
+    let faults = Vec::from_iter(KnownLive::SEEDS.iter().filter_map(fault));
+    assert!(faults.is_empty(), "{}", faults.join("\n\n"));
 }
 
 fn harmless() -> Hazards {

@@ -285,14 +285,13 @@ impl Server {
         }
         // An upsert has returned an earlier object of the run, so there is no new one.
         let is_repeated = self.remaining().into_iter().any(|other| {
-            let other = &self.state().objects[other];
-            let earlier = other
-                .creation
-                .as_ref()
-                .filter(|_| other.history.deletion.is_none());
-            exchange.status == 200
+            let objects = &self.state().objects;
+            let other = &objects[other];
+            let has_same_response = exchange.status == 200
                 && exchange.body.get("id").is_some()
-                && earlier.is_some_and(|one| one.body == exchange.body)
+                && (other.creation.as_ref()).is_some_and(|one| one.body == exchange.body);
+            other.history.deletion.is_none()
+                && (has_same_response || objects[index].has_got_back(other, exchange))
         });
         self.update(index, |object| {
             object.creation = Some(exchange.clone());

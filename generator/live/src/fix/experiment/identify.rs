@@ -8,7 +8,7 @@ use super::{Experiment, TestObject};
 use crate::body;
 use crate::fixture::Instance;
 use crate::fixture::status::Pauses;
-use crate::server::{Exchange, Lookup, Parameters};
+use crate::server::{Exchange, Lookup, Parameters, Stage};
 use gen_model::model::Told;
 use std::time::Duration;
 
@@ -38,6 +38,10 @@ impl Experiment<'_> {
                 || self.try_returned_ids(index, instance, creation).await
             {
                 break;
+            }
+            // The create has returned an earlier object, so no new one will appear.
+            if server.object(index).stage == Stage::Gone {
+                return None;
             }
             let pauses = if matches!(lookup, Lookup::Missing) {
                 &mut pauses_if_missing
