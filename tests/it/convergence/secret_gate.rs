@@ -137,24 +137,6 @@ async fn a_patch_has_an_unchanged_secret_in_what_it_replaces_or_derives_from_a_c
 }
 
 #[tokio::test]
-async fn a_patch_keeps_a_change_of_others_in_a_value_that_an_expression_moves() {
-    let document = document("patch", json!({"note": {"type": "string"}}));
-    let mut api = api(
-        &document,
-        &mapping("update: {to: {jq: '{changes: .}'}}"),
-        masking,
-    )
-    .await;
-    api.converges(&json!({"name": "a", "note": "ours"})).await;
-    let config = json!({"name": "b", "note": "ours"});
-    super::unplanned::race(&mut api, &config, |api| api.set("note", json!("theirs"))).await;
-    assert_eq!(
-        [&api.first()["name"], &api.first()["note"]],
-        ["b", "theirs"]
-    );
-}
-
-#[tokio::test]
 async fn errors_hide_the_converted_form_of_a_secret() {
     let reversed = "explode | reverse | implode";
     for keys in [

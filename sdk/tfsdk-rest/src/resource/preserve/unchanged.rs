@@ -9,8 +9,8 @@
 //! | A JSON Patch | The unchanged entries and members | Yes |
 //! | A follow-up for a nested member | Everything, if only its siblings change | Yes |
 //!
-//! For example, with `body: [name, size]`, a plan that changes `name` sends `{"name": "b"}`. Resources of older mappings
-//! lack `exact_writes`, and send `size` too.
+//! For example, with `body: [name, size]`, a plan that changes `name` sends `{"name": "b"}`. Without
+//! `exact_writes`, it sends `size` too.
 
 use super::{before, read_first};
 use crate::declaration::{Attribute, Body, Kind, Operation, Resource};
@@ -35,24 +35,6 @@ pub(crate) fn spare_unchanged(write: Write<'_>, decision: &mut Decision) {
         }
     }
     decision.spare(names);
-}
-
-/// Gives an expression that sees the unchanged arguments, and so may send them, the values that others have set since the plan.
-pub(crate) fn hold_changes_of_others(write: Write<'_>, decision: &mut Decision) {
-    let transforms = write.exchange.transforms;
-    let sees_unchanged = transforms.is_some_and(|all| all.sees_unchanged(write.operation));
-    // A create has no prior state, so every value would count as changed.
-    if !sees_unchanged || decision.phase == Phase::Create {
-        return;
-    }
-    let before = before::before_writes(write.resource, write.exchange);
-    let in_body = decision.replaced_by(write.operation);
-    for attribute in write::in_body(write.resource.declaration, write.operation) {
-        let is_in_body = in_body.iter().any(|one| one.name == attribute.name);
-        if !is_in_body && before.has_drifted(attribute.name) {
-            decision.hold(attribute.name, member(&before.state, attribute.name));
-        }
-    }
 }
 
 /// Whether the body replaces a shared collection (`own: listed`), also after its unchanged arguments are taken out.

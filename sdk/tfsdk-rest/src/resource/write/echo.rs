@@ -75,7 +75,6 @@ pub(crate) async fn prepare(write: Write<'_>) -> Result<Prepared, Failure> {
         return read_to_echo(write, read).await;
     }
     let mut decision = read_first::keeping_changes_of_others(write);
-    unchanged::hold_changes_of_others(write, &mut decision);
     // A JSON Patch may need a read, so that it can change `/tags/a` without replacing all of `/tags`.
     unchanged::narrow_json_patch(write, &mut decision).await;
     Ok(Prepared::Body {
