@@ -240,3 +240,24 @@ async fn a_new_element_stops_for_the_secret_of_a_sibling() {
     let config = json!({"widget_id": "w1", "name": "y"});
     api.stops_at("acme_rule.r", &config, "password`").await;
 }
+
+#[tokio::test]
+async fn a_patch_stops_for_a_change_of_others_in_a_value_that_an_expression_moves() {
+    let document = document("patch", json!({"note": {"type": "string"}}));
+    let mapping = mapping("update: {to: {jq: '{changes: .}'}}");
+    let mut api = api(&document, &mapping, masking).await;
+    api.converges(&json!({"name": "a", "note": "ours"})).await;
+    let config = json!({"name": "b", "note": "ours"});
+    let plan = api.plan(&config).await;
+    api.set("note", json!("theirs"));
+    let stop = api.core.apply_plan(&plan, config).await;
+    let error = stop.expect_err("a stop").to_string();
+    assert!(
+        error.contains("Changed outside Terraform: `note`"),
+        "{error}"
+    );
+    assert_eq!(
+        [&api.first()["name"], &api.first()["note"]],
+        ["a", "theirs"]
+    );
+}

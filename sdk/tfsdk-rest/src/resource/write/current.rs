@@ -48,6 +48,7 @@ pub(super) async fn build_checked(
     check::check_changes_of_others(write)?;
     check::check_object(write, echoed)?;
     let request = build(write, echoed, current.as_ref())?;
+    check::check_moved_values(write, &request)?;
     check::check_rewritten(write, &request)?;
     Ok(Some(request))
 }

@@ -72,6 +72,8 @@ fn the_draws_that_once_failed_pass() {
         314_244_410, // The same.
         314_244_938, // A `PATCH` reset an unconfigured value.
         563_689_210, // A `PATCH` in an envelope restored a rotated secret.
+        295_183_246, // An expression sent the values of a stale read.
+        295_183_242, // The plan stopped an update with `$current`, which the apply would have sent.
         563_689_218, // Someone had changed an element of a list that the update did not send, and the apply failed.
         114_836_224, // The read for the members made the default of a removed value look like its old one.
         811_142_962, // After a `PATCH` had reset a value, later ones restored the rotated secret of a member.

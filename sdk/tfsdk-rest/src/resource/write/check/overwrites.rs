@@ -13,8 +13,8 @@ use crate::failure::{Failure, Stop};
 use crate::resource::members::{self, in_parent};
 use crate::resource::preserve::before;
 use crate::resource::write::Write;
-use crate::value::member;
-use crate::wire::request::{Content, View};
+use crate::value::{member, pointer};
+use crate::wire::request::{Content, Payload, Request, View};
 use tfsdk::Value;
 
 pub(crate) fn check_changes_of_others(write: Write<'_>) -> Result<(), Failure> {
@@ -60,6 +60,44 @@ pub(crate) fn check_changes_of_others(write: Write<'_>) -> Result<(), Failure> {
             undone.insert(name.to_owned());
         }
     }
+    match undone.is_empty() {
+        true => Ok(()),
+        false => Err(changed_outside(write, undone)),
+    }
+}
+
+/// Stops a partial `request` into which an expression has moved a configured value that someone has changed since the plan,
+/// as `{changes: .}` does. The decision has no such value, so [`check_changes_of_others`] does not see it.
+pub(crate) fn check_moved_values(write: Write<'_>, request: &Request) -> Result<(), Failure> {
+    let (exchange, decision) = (write.exchange, write.decision);
+    let sees_unchanged =
+        (exchange.transforms).is_some_and(|all| all.sees_unchanged(write.operation));
+    let was_planned = exchange.concurrent_changes().planned().is_some();
+    if !sees_unchanged || !was_planned || exchange.ledger().has_written() {
+        return Ok(());
+    }
+    let (before, content) = (
+        before::before_writes(write.resource, exchange),
+        decision.content(),
+    );
+    let body = Payload::of(request).json();
+    let decided = decision.replaced_by(write.operation);
+    let is_undone = |one: &&Attribute| {
+        let is_configured =
+            !member(content.config, one.name).is_null() && !decision.is_ignored(one.name);
+        let is_decided = decided.iter().any(|other| other.name == one.name);
+        let mut envelopes = body.as_object().into_iter().flatten();
+        let is_moved =
+            envelopes.any(|(_, inner)| inner.pointer(&pointer::in_request(one)).is_some());
+        is_configured && !is_decided && is_moved && before.has_drifted(one.name)
+    };
+    let undone = Vec::from_iter(
+        decision
+            .attributes
+            .iter()
+            .filter(is_undone)
+            .map(|one| one.name),
+    );
     match undone.is_empty() {
         true => Ok(()),
         false => Err(changed_outside(write, undone)),

@@ -8,7 +8,7 @@
 //! apply:         PUT [{"name": "ann", "password": "s3"}, {"name": "eve"}]    eve may lose her password
 //! ```
 
-use super::lost_secrets::is_tracked;
+use super::lost_secrets::{check_object, is_tracked};
 use crate::convergence::ignored::Ignored;
 use crate::declaration::{Attribute, Kind, OnDestroy, Operation};
 use crate::failure::{Failure, Stop};
@@ -99,10 +99,20 @@ async fn rehearse(write: Write<'_>) -> Result<(), Failure> {
     if write.resource.declaration.binding.element.is_some() {
         return element::rehearse(write).await;
     }
-    if let Prepared::Body { decision, echoed } = echo::prepare(write).await? {
-        current::build_checked(write.with(&decision), echoed.as_ref()).await?;
+    let Prepared::Body { decision, echoed } = echo::prepare(write).await? else {
+        return Ok(());
+    };
+    let write = write.with(&decision);
+    // What an expression makes of `$current` is certain only in the apply.
+    if write
+        .exchange
+        .needs_current(write.operation, write.decision)
+    {
+        return check_object(write, echoed.as_ref());
     }
-    Ok(())
+    current::build_checked(write, echoed.as_ref())
+        .await
+        .map(drop)
 }
 
 /// `None` unless the apply writes an object that exists: by an update, a reset in place of a delete, or the create of an
