@@ -1,6 +1,8 @@
 //! The project, the crate, the installed package, the state and the review record in `tests/compatibility/brewery`.
 
-use super::{Api, Regenerated, accept_safeguards, assert_same_types, instances, project, succeed};
+use super::{
+    Api, Regenerated, accept_safeguards, assert_same_types, gen_in, instances, project, succeed,
+};
 use crate::convergence::api::text_of;
 use serde_json::{Value as Json, json};
 use tests::build::program;
@@ -52,6 +54,27 @@ async fn terraform_plans_no_change() {
     workspace
         .env("BREWERY_ENDPOINT", &api.url)
         .expect_empty_plan();
+}
+
+#[test]
+fn a_damaged_switch_in_the_lock_is_an_error() {
+    let project = project("brewery");
+    let lock = project.path().join("crate/model.yaml");
+    let model = std::fs::read_to_string(&lock).unwrap();
+    std::fs::write(
+        &lock,
+        model.replace(r#""then":0,"sets""#, r#""then":0,"set""#),
+    )
+    .unwrap();
+    let output = gen_in(project.path(), "diff package/model.yaml crate")
+        .output()
+        .unwrap();
+    let error = String::from_utf8(output.stderr).unwrap();
+    let expected = "the reason `mapping.sets` of `brewery_tank` is damaged";
+    assert!(
+        !output.status.success() && error.contains(expected),
+        "{error}"
+    );
 }
 
 #[test]

@@ -15,40 +15,80 @@ use super::{
     set_of_element,
 };
 use serde::Deserialize;
+use serde::de::DeserializeOwned;
 use std::collections::BTreeMap;
 
 /// The last format that needs this.
 pub const VERSION: u64 = 4;
 
-/// Shared objects are not linked yet.
+/// Shared objects are not linked yet. Fails for a damaged reason, since the provider would do something else without it.
 pub fn migrate(model: &mut Provider) -> Result<(), String> {
     for (name, resource) in &mut model.resources {
-        for then in &mut resource.operations.then {
-            assign_role(then, &resource.attributes);
-        }
-        assign_switches(name, resource)?;
-        assign_writes(resource);
-        resource.refreshes_from_list |= has(&resource.reasons, "refresh.mapping");
-        resource.polls.extend(polls(&resource.reasons));
-        resource.jq.extend(expressions(&resource.reasons));
-        migrate_object(&mut resource.attributes);
+        within(name, migrate_resource(resource))?;
     }
-    for source in model.data_sources.values_mut() {
-        source.arguments.values_mut().for_each(migrate_attribute);
-        source.jq.extend(expressions(&source.reasons));
-        migrate_object(&mut source.attributes);
+    for (name, source) in &mut model.data_sources {
+        source
+            .jq
+            .extend(within(name, expressions(&source.reasons))?);
+        within(
+            name,
+            source
+                .arguments
+                .values_mut()
+                .try_for_each(migrate_attribute),
+        )?;
+        within(name, migrate_object(&mut source.attributes))?;
     }
-    for action in model.actions.values_mut() {
-        action.polls.extend(polls(&action.reasons));
-        action.jq.extend(expressions(&action.reasons));
-        migrate_object(&mut action.arguments);
+    for (name, action) in &mut model.actions {
+        action.polls.extend(within(name, polls(&action.reasons))?);
+        action
+            .jq
+            .extend(within(name, expressions(&action.reasons))?);
+        within(name, migrate_object(&mut action.arguments))?;
     }
-    for ephemeral in model.ephemeral.values_mut() {
-        ephemeral.jq.extend(expressions(&ephemeral.reasons));
-        migrate_object(&mut ephemeral.attributes);
+    for (name, ephemeral) in &mut model.ephemeral {
+        ephemeral
+            .jq
+            .extend(within(name, expressions(&ephemeral.reasons))?);
+        within(name, migrate_object(&mut ephemeral.attributes))?;
     }
-    model.objects.values_mut().for_each(migrate_object);
+    for (name, object) in &mut model.objects {
+        within(name, migrate_object(object))?;
+    }
     Ok(())
+}
+
+/// The rule of a reason whose text no release has written.
+struct Damaged(&'static str);
+
+fn within<T>(name: &str, result: Result<T, Damaged>) -> Result<T, String> {
+    result.map_err(|Damaged(rule)| format!("the reason `{rule}` of `{name}` is damaged"))
+}
+
+fn migrate_resource(resource: &mut Resource) -> Result<(), Damaged> {
+    for then in &mut resource.operations.then {
+        assign_role(then, &resource.attributes);
+    }
+    assign_switches(resource)?;
+    assign_writes(resource)?;
+    resource.refreshes_from_list |= has(&resource.reasons, "refresh.mapping");
+    resource.polls.extend(polls(&resource.reasons)?);
+    resource.jq.extend(expressions(&resource.reasons)?);
+    migrate_object(&mut resource.attributes)
+}
+
+/// The data of the reasons with this rule.
+fn parsed<T>(
+    reasons: &[Reason],
+    rule: &'static str,
+    parse: impl Fn(&str) -> Option<T>,
+) -> Result<Vec<T>, Damaged> {
+    let all = texts(reasons, rule).map(|text| parse(text).ok_or(Damaged(rule)));
+    all.collect()
+}
+
+fn from_json<T: DeserializeOwned>(text: &str) -> Option<T> {
+    serde_json::from_str(text).ok()
 }
 
 /// The explanations of the reasons with this rule.
@@ -81,7 +121,8 @@ fn assign_role(then: &mut Then, attributes: &AttributeMap) {
     }
 }
 
-fn assign_switches(name: &str, resource: &mut Resource) -> Result<(), String> {
+fn assign_switches(resource: &mut Resource) -> Result<(), Damaged> {
+    const RULE: &str = "mapping.sets";
     #[derive(Deserialize)]
     struct Indexed {
         then: usize,
@@ -89,20 +130,17 @@ fn assign_switches(name: &str, resource: &mut Resource) -> Result<(), String> {
         #[serde(default)]
         requires: BTreeMap<String, Vec<Switched>>,
     }
-    for text in texts(&resource.reasons, "mapping.sets") {
-        let Ok(Indexed {
-            then,
-            sets,
-            requires,
-        }) = serde_json::from_str(text)
-        else {
-            continue;
-        };
-        let Some(request) = resource.operations.then.get_mut(then) else {
-            return Err(format!(
-                "a `sets` of `{name}` belongs to a request that does not exist"
-            ));
-        };
+    for Indexed {
+        then,
+        sets,
+        requires,
+    } in parsed(&resource.reasons, RULE, from_json)?
+    {
+        let request = resource
+            .operations
+            .then
+            .get_mut(then)
+            .ok_or(Damaged(RULE))?;
         request.role = ThenRole::Switch(Switch { sets, requires });
     }
     Ok(())
@@ -112,35 +150,39 @@ fn assign_writes(
     Resource {
         writes, reasons, ..
     }: &mut Resource,
-) {
+) -> Result<(), Damaged> {
     writes.exact |= has(reasons, "writes.exact");
     writes.keeps_omitted |= has(reasons, "update.keeps_omitted");
-    if let Some(limit) = texts(reasons, "update.max_properties").find_map(|text| text.parse().ok())
+    if let Some(limit) = parsed(reasons, "update.max_properties", |text| text.parse().ok())?.first()
     {
-        writes.max_properties = Some(limit);
+        writes.max_properties = Some(*limit);
     }
     if let Some(reason) = reasons.iter().find(|one| one.rule == "update.read_only") {
         writes.read_only = reason.names().map(str::to_owned).collect();
     }
+    Ok(())
 }
 
-fn polls(reasons: &[Reason]) -> impl Iterator<Item = Poll> {
-    texts(reasons, "wait.poll").filter_map(|text| serde_json::from_str(text).ok())
+fn polls(reasons: &[Reason]) -> Result<Vec<Poll>, Damaged> {
+    parsed(reasons, "wait.poll", from_json)
 }
 
-fn expressions(reasons: &[Reason]) -> Expressions {
-    let all = texts(reasons, "mapping.expression").filter_map(|text| text.split_once(": "));
-    all.map(|(key, source)| (key.to_owned(), source.to_owned()))
-        .collect()
+fn expressions(reasons: &[Reason]) -> Result<Expressions, Damaged> {
+    let all = parsed(reasons, "mapping.expression", |text| {
+        let (key, source) = text.split_once(": ")?;
+        Some((key.to_owned(), source.to_owned()))
+    });
+    Ok(all?.into_iter().collect())
 }
 
-fn migrate_object(attributes: &mut Attributes) {
-    if attributes.shared().is_none() {
-        attributes.values_mut().for_each(migrate_attribute);
+fn migrate_object(attributes: &mut Attributes) -> Result<(), Damaged> {
+    if attributes.shared().is_some() {
+        return Ok(());
     }
+    attributes.values_mut().try_for_each(migrate_attribute)
 }
 
-fn migrate_attribute(attribute: &mut Attribute) {
+fn migrate_attribute(attribute: &mut Attribute) -> Result<(), Damaged> {
     let handling = &mut attribute.handling;
     for reason in &attribute.reasons {
         match reason.rule.as_str() {
@@ -158,18 +200,15 @@ fn migrate_attribute(attribute: &mut Attribute) {
             _ => {}
         }
     }
-    let [read_as, sent_as] = ["mapping.read_as", "mapping.sent_as"].map(|rule| {
-        let text = texts(&attribute.reasons, rule).last()?;
-        WireForm::try_from(text.to_owned()).ok()
-    });
+    let wire_form = |text: &str| WireForm::try_from(text.to_owned()).ok();
+    let read_as = parsed(&attribute.reasons, "mapping.read_as", wire_form)?.pop();
+    let sent_as = parsed(&attribute.reasons, "mapping.sent_as", wire_form)?.pop();
     if read_as.is_some() || sent_as.is_some() {
         let conversions = attribute.conversions.get_or_insert_default();
         (conversions.read_as, conversions.sent_as) = (read_as, sent_as);
     }
-    for Expression { key, source } in Expression::all(&expressions(&attribute.reasons)) {
+    for Expression { key, source } in Expression::all(&expressions(&attribute.reasons)?) {
         attribute.set_expression(key.direction, source);
     }
-    if let Some(members) = attribute.kind.object_mut() {
-        migrate_object(members);
-    }
+    attribute.kind.object_mut().map_or(Ok(()), migrate_object)
 }
