@@ -5,10 +5,11 @@ use crate::row::{Label, Row, Weight};
 use crate::spelling::{self, word, words};
 use gen_model::diagnostic::harmless;
 use gen_model::model::{
-    Body, Fact, LifeStep, OnConflict, OnDestroy, Operation, Presence, Resource, Sent, Sign, Wait,
-    When,
+    Body, Fact, LifeStep, Method, OnConflict, OnDestroy, Operation, Presence, Resource, Sent, Sign,
+    Wait, When,
 };
 use serde_json::{Value as Json, json};
+use tfsdk_conventions::Safeguard;
 
 pub fn rows(managed: Managed<'_>) -> Vec<Decided<'_>> {
     let resource = managed.resource;
@@ -118,6 +119,12 @@ fn update(managed: Managed<'_>) -> Decided<'_> {
         decided
             .row
             .add_details(request::of_parent(call, "with the changed element"));
+    }
+    let is_listed_patch = call.method == Method::Patch && matches!(call.body, Body::Only(_));
+    if is_listed_patch && resource.writes.exact {
+        decided
+            .row
+            .add_details(["may leave out arguments that do not change".to_owned()]);
     }
     decided.row.add_details(missing_key(resource, call));
     if keeps_omitted {
@@ -237,7 +244,8 @@ fn without_idle_update(resource: &Resource, declared: &Wait) -> Wait {
     wait
 }
 
-/// Where the steps of a wait do not show when it applies. A switch is awaited like an update, also before a delete.
+/// Where the steps of a wait do not show when it applies. Without the safeguard `known_outcomes`, a switch before a
+/// delete is awaited like an update.
 fn further_occasions(managed: Managed<'_>, wait: &Wait) -> Vec<String> {
     let operations = &managed.resource.operations;
     let is_after = |step: LifeStep| wait.after.contains(&step);
@@ -253,7 +261,9 @@ fn further_occasions(managed: Managed<'_>, wait: &Wait) -> Vec<String> {
     if is_of_updates && has_follow_up(|when| !when.is_of_deletion()) {
         details.push("also after follow-up requests");
     }
-    if is_of_updates && managed.switches_before_delete() {
+    let safeguards = managed.model.safeguards(managed.name());
+    let awaits_switches_as_updates = !safeguards.contains(&Safeguard::KnownOutcomes);
+    if is_of_updates && awaits_switches_as_updates && managed.switches_before_delete() {
         details.push("also after a follow-up request that sets a value before the delete");
     }
     if is_after(LifeStep::Delete) && !managed.sends_delete() {

@@ -94,6 +94,9 @@ fn rare_combinations_are_stated_truly() {
         ),
         (771_000_801, "a shared collection whose default is null"),
         (811_141_162, "a removed flag whose unseen default is true"),
+        (295_182_760, "a PATCH that lists its arguments"),
+        (295_182_787, "a switch before the delete"),
+        (295_182_818, "a masked secret in an element of others"),
     ] {
         assert_eq!(check(seed, false).unwrap().faults, [""; 0], "{combination}");
     }

@@ -35,6 +35,9 @@ fn occasion(subject: &Subject<'_>, secret: &Member<'_>) -> Option<&'static str> 
     if is_in_shared_list && (attribute.write_only || attribute.returned != Returned::Always) {
         return Some("the list has an element that the resource does not manage");
     }
+    if is_in_shared_list {
+        return Some("an element that the resource does not manage shows a mask for it");
+    }
     let keeps_omitted = resource.writes.keeps_omitted && secret.outer.is_empty();
     let is_replaced = (update.sends_full_object() || update.body == Body::Echo) && !keeps_omitted;
     if !is_replaced {

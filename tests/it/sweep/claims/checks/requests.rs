@@ -7,6 +7,8 @@ use crate::sweep::claims::values::{at, find, scalars};
 use serde_json::Value as Json;
 use tfsdk_testing::Action;
 
+const MAY_LEAVE_OUT: &str = "may leave out arguments that do not change";
+
 pub(super) const REQUEST: &[Meaning] = &[
     ("none: no update operation is used", has_no_update),
     ("sends the body %", sends_template),
@@ -24,6 +26,7 @@ pub(super) const REQUEST: &[Meaning] = &[
     ),
     ("sends % inside %", sends),
     ("sends %", sends),
+    (MAY_LEAVE_OUT, is_sent),
     ("updates the parent object %", keeps_the_parent),
     ("reads the object first", reads_first),
     (
@@ -171,8 +174,10 @@ fn has_all(claim: &Claim<'_>, step: &Step, sent: &Exchange, names: &str) -> bool
                 "in the body of neither create nor update",
             ])
         });
+        let may_be_left_out = claim.row.says(&[MAY_LEAVE_OUT]) && !step.changes(&chain[0].subject);
         !names.contains(&chain[0].subject.as_str())
             || is_excepted
+            || may_be_left_out
             || claim.sheet.says_of(address, &["write-only"])
             || has_value(claim, step, sent, address)
     })

@@ -59,8 +59,21 @@ fn succeeds(claim: &Claim<'_>) -> Verdict {
             .arguments()
             .any(|address| is_replacing(claim, step, address));
         let destroys = step.action == Some(Action::Delete) || replaces && !step.states[0].is_null();
-        step.error.is_none() || may_refuse && destroys || lacks_requirement(claim, step)
+        let Some(error) = &step.error else {
+            return true;
+        };
+        let is_refused = may_refuse && destroys;
+        is_refused || lacks_requirement(claim, step) || asks_about_stop(claim, error)
     })
+}
+
+/// Whether `error` is a stop for a secret, and a question has announced it.
+fn asks_about_stop(claim: &Claim<'_>, error: &str) -> bool {
+    let questions = claim.sheet.questions.iter();
+    let messages = questions.filter_map(|question| question["message"].as_str());
+    let mut secrets =
+        messages.filter_map(|message| matched("an update may erase the secret `%`, %", message));
+    secrets.any(|parts| error.contains(&format!("it may erase a secret: `{}`", parts[0])))
 }
 
 /// A removed flag that stays true may have been kept, or reset to a default of true. Unless a create has shown that
