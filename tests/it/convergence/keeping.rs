@@ -75,6 +75,28 @@ async fn a_member_is_dropped_only_if_the_server_names_it() {
     }
 }
 
+/// LemonLDAP rejects the `scopeRules` of its own responses in this way.
+#[tokio::test]
+async fn a_name_with_a_prefix_drops_only_a_member_without_elements() {
+    for (rules, is_dropped) in [(json!({}), true), (json!({"admin": "1"}), false)] {
+        let document = document("put", json!({}));
+        let mut api = api(&document, "", |store, line, body| {
+            match body.get("scopeRules") {
+                Some(_) => (
+                    400,
+                    json!({"message": "Attribute optionsScopeRules does not exist"}),
+                ),
+                None => store.respond(line, body),
+            }
+        })
+        .await;
+        api.converges(&json!({"name": "a"})).await;
+        api.set("scopeRules", rules);
+        let result = api.try_apply(&json!({"name": "b"})).await;
+        assert_eq!(result.ok(), is_dropped.then(String::new));
+    }
+}
+
 #[tokio::test]
 async fn the_details_of_an_old_reference_are_not_sent_back() {
     let properties = json!({"roles": {"type": "array", "items": text()}, "shelf": object(json!({"id": text(), "note": text()}))});

@@ -7,8 +7,8 @@
 //!
 //! | Test | Seeds | What happens |
 //! | --- | --- | --- |
-//! | `round_trip` | 314243046, 314244173 | The server has the right value, but the apply warns of an unknown or a replaced variant |
-//! | `sweep::whole` | 314243277 | A new mapping replaces the object needlessly |
+//! | `round_trip` | 314243046 | The server has the right value, but the apply warns of an unknown variant |
+//! | `sweep::whole` | 314243277 | The same as 9000633 below |
 //! | `sweep::whole::relay` | 314243987 | A removal is needlessly sent in a second way |
 
 use crate::convergence::sequences::server::{Behaviour, Omitted};
@@ -129,19 +129,7 @@ pub const KNOWN_DRAWS: &[KnownDraw] = &[
         subject: "whole",
         seed: 9_000_633,
         kind: Kind::NeedlessReplacement,
-        reason: "the object is replaced after a mapping has made a create-only value write-only",
-    },
-    KnownDraw {
-        subject: "whole",
-        seed: 9_000_164,
-        kind: Kind::NeedlessReplacement,
-        reason: "the object is replaced after a create-only value has ceased to be write-only",
-    },
-    KnownDraw {
-        subject: "whole",
-        seed: 9_000_606,
-        kind: Kind::Error,
-        reason: "the create fails for a reordered list whose reads omit a member",
+        reason: "the object is replaced after a mapping has made a member of a create-only object write-only",
     },
     KnownDraw {
         subject: "relay",

@@ -46,6 +46,29 @@ impl Exchange<'_> {
         Ok(request)
     }
 
+    /// Whether the expressions make another request of `decision` without its value at `address`. `sources` has the object
+    /// that an echo starts from, and `$current`.
+    pub(crate) fn depends_on(
+        &self,
+        operation: &'static Operation,
+        arguments: &Value,
+        decision: &Decision,
+        sources: [Option<&Json>; 2],
+        address: &str,
+    ) -> bool {
+        let Some(transforms) = self.rewriting(operation) else {
+            return false;
+        };
+        self.with_draft(operation, arguments, Some(decision), sources, |draft| {
+            let probe = Probe {
+                transforms,
+                decision: Some(decision),
+                build: &|decision, transforms| draft.payload(decision, transforms),
+            };
+            probe.depends_on(address)
+        })
+    }
+
     /// The part of the object that a write of `decision` sends, before any expression. An echo starts from `echoed`.
     pub(crate) fn object_to_send(
         &self,

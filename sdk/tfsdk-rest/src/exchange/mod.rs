@@ -257,8 +257,26 @@ impl<'a> Exchange<'a> {
         object: Option<&Json>,
         current: Option<&Json>,
     ) -> Result<Request, Failure> {
+        let sources = [object, current];
+        let mut request = self.with_draft(operation, arguments, decision, sources, |draft| {
+            self.build_to_send(draft)
+        })?;
+        if decision.is_some() {
+            self.check_retries_of(operation, &mut request);
+        }
+        Ok(request)
+    }
+
+    /// Calls `build` with what [`Self::build_onto`] builds its request from.
+    fn with_draft<T>(
+        &self,
+        operation: &'static Operation,
+        arguments: &Value,
+        decision: Option<&Decision>,
+        [object, current]: [Option<&Json>; 2],
+        build: impl FnOnce(Draft<'_>) -> T,
+    ) -> T {
         let sent = self.without_unset_scopes(arguments);
-        let source = self.source(&sent);
         let is_main = self.is_main(operation);
         let kept = self.pre_read().kept_by_request(is_main);
         let orders = self.pre_read().orders().to_vec();
@@ -269,18 +287,14 @@ impl<'a> Exchange<'a> {
             blanks_omitted: is_main && self.pre_read().blanks_omitted(),
             ..Others::default()
         };
-        let mut request = self.build_to_send(Draft {
+        build(Draft {
             operation,
-            source,
+            source: self.source(&sent),
             decision,
             others,
             current,
             evidence: None,
-        })?;
-        if decision.is_some() {
-            self.check_retries_of(operation, &mut request);
-        }
-        Ok(request)
+        })
     }
 
     pub(crate) async fn send_built(

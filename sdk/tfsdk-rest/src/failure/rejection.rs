@@ -24,6 +24,9 @@ const REFUSALS: &str = "readonly immutable notwritable notwriteable noteditable 
 /// Folded phrases that do so only at the end of a clause: "not allowed before 7" is about a value.
 const FINAL_REFUSALS: &str = "notallowed notpermitted cannotbeset";
 
+/// Ordinary words end with shorter names, as "invalid" does with `id`.
+const MIN_DISTINCTIVE_NAME: usize = 8;
+
 /// Stands in where there was no error response.
 pub(super) static NONE: Rejection = Rejection {
     words: BTreeSet::new(),
@@ -54,6 +57,12 @@ impl Rejection {
     /// Whether the message has `word`, such as the name of a property, in any spelling.
     pub(crate) fn mentions(&self, word: &str) -> bool {
         self.words.contains(&fold(word))
+    }
+
+    /// Whether a word ends with `name`, as `optionsScopeRules` does with `scopeRules`. That may be another property.
+    pub(crate) fn may_mention(&self, name: &str) -> bool {
+        let name = fold(name);
+        name.len() >= MIN_DISTINCTIVE_NAME && self.words.iter().any(|word| word.ends_with(&name))
     }
 
     /// Whether it says that no request can set the property `name`, as in "`created` is read-only".

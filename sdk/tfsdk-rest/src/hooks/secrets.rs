@@ -93,6 +93,14 @@ impl Probe<'_> {
         self.transforms.worth_masking(forms)
     }
 
+    /// Whether the request has the value at `address`, in any form and place.
+    pub(crate) fn depends_on(self, address: &str) -> bool {
+        let probe = self.before_hooks();
+        probe
+            .payload()
+            .is_ok_and(|payload| probe.has(&payload, address))
+    }
+
     /// A `before_*` hook may have effects, so it runs no more often than it must.
     fn before_hooks(mut self) -> Self {
         self.transforms = self.transforms.without_before_hooks();

@@ -99,6 +99,16 @@ fn the_write_of_an_element_keeps_a_map_that_its_parent_has_sent_twice() {
     WIDGETS_AND_TEAMS.require_passes(&[9_000_338, 9_000_429]);
 }
 
+#[test]
+fn a_create_only_value_that_ceases_to_be_write_only_replaces_nothing() {
+    WIDGETS_AND_TEAMS.require_passes(&[9_000_164]);
+}
+
+#[test]
+fn a_reordered_list_whose_reads_omit_a_member_is_created() {
+    WIDGETS_AND_TEAMS.require_passes(&[9_000_606]);
+}
+
 /// A removed create-only value, a first version, a value that became write-only, and an unreturned member of a
 /// substitute.
 #[test]

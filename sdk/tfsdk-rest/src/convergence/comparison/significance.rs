@@ -10,13 +10,13 @@
 
 use super::lists::repeats_map_key;
 use super::node::{Node, Step};
-use super::spelling::{has_same_letters, includes, parsed};
+use super::spelling::{has_same_letters, includes, is_respelled, parsed};
 use super::{Carried, Comparison};
 use crate::convergence::findings::Significance;
-use crate::declaration::Presence;
+use crate::declaration::{Equality, Kind, Presence};
 use crate::value::equality::json_text;
 use crate::value::secrets::derived;
-use crate::value::{Resemblance, elements, is_empty, member};
+use crate::value::{Resemblance, at, elements, is_empty, member};
 use tfsdk::Value;
 
 impl Comparison<'_> {
@@ -73,8 +73,15 @@ fn has_only_additions(node: &Node<'_>, found: &Value) -> bool {
         return false;
     }
     let (configured, found) = (elements(node.config), elements(found));
-    let is_found = |wanted: &Value| found.iter().any(|element| has_values_of(element, wanted));
-    let is_removed = |old: &&Value| !configured.iter().any(|new| has_values_of(old, new));
+    // The elements of a list with a key have verdicts of their own.
+    let is_same = |element: &Value, wanted: &Value| match (node.kind, node.equality) {
+        (Kind::List(_), Equality::KeyedBy(key) | Equality::MatchedBy(key)) => {
+            is_respelled(at(element, key), at(wanted, key))
+        }
+        _ => has_values_of(element, wanted),
+    };
+    let is_found = |wanted: &Value| found.iter().any(|element| is_same(element, wanted));
+    let is_removed = |old: &&Value| !configured.iter().any(|new| is_same(old, new));
     !node.config.is_null()
         && found.len() > configured.len()
         && configured.iter().all(is_found)

@@ -73,7 +73,10 @@ impl Search {
         if sides.plan.is_null() && follows_alternative {
             return;
         }
-        if !is_of_another_variant(attribute, object.plan) {
+        // The read before may have had a property of the same name, which belonged to the former variant.
+        let is_new_variant =
+            attribute.is_form() && sides.prior.is_null() && sides.refreshed.is_null();
+        if !is_new_variant && !is_of_another_variant(attribute, object.plan) {
             self.value(&[outer, &[attribute]].concat(), &attribute.kind, sides);
         }
     }
@@ -199,11 +202,15 @@ impl Search {
             let is_unconfigured = sides.plan.is_null() || sides.plan.is_unknown();
             return is_unconfigured && is_zero(sides.after);
         }
-        if sides.plan.is_unknown() || value_changed(kind, equality, sides.plan, sides.prior) {
+        if sides.plan.is_unknown() {
             return false;
         }
-        // The write has undone someone else's change.
-        if differ(kind, equality, sides.refreshed, sides.prior) {
+        let undoes_their_change = differ(kind, equality, sides.refreshed, sides.prior);
+        if value_changed(kind, equality, sides.plan, sides.prior) {
+            // `"" -> null` shows no loss of a value.
+            return undoes_their_change && sides.plan.is_null() && is_zero(sides.prior);
+        }
+        if undoes_their_change {
             return true;
         }
         // The plan and the refreshed state agree on this value, so the server has only re-encoded it, as with a

@@ -159,7 +159,11 @@ impl PreRead {
                 return false;
             }
 
-            property.names().iter().any(|name| rejection.mentions(name))
+            // If the server means another property, omitting `{}` or `[]` loses nothing.
+            let may_be_meant =
+                has_no_elements(&property.value) && rejection.may_mention(&property.name());
+            may_be_meant
+                || property.names().iter().any(|name| rejection.mentions(name))
                 || mentions_value(rejection, property)
         };
         let (mentioned, others): (Vec<_>, _) = std::mem::take(&mut self.kept)
@@ -181,6 +185,10 @@ impl PreRead {
         guarded.is_mentioned |= kept.any(|property| mentions_value(rejection, property));
         guarded
     }
+}
+
+fn has_no_elements(json: &Json) -> bool {
+    json.as_array().is_some_and(<[Json]>::is_empty) || *json == Json::object()
 }
 
 fn mentions_value(rejection: &Rejection, property: &Kept) -> bool {

@@ -50,16 +50,18 @@ pub(crate) fn lacks_elements(write: Write<'_>, current: &Value) -> bool {
         })
 }
 
-/// Whether sending `list` back would undo someone's change of a configured value. `refreshed` is the state that a refresh
-/// would have made of the read before `write`.
-pub(crate) fn undoes_change(write: Write<'_>, list: &List, refreshed: &Value) -> bool {
-    let (decision, content) = (write.decision, write.decision.content());
+/// Whether the request of `write` has `list`, although that has requests of its own.
+pub(crate) fn is_sent_back(write: Write<'_>, list: &List) -> bool {
     let may_be_reset = write.resource.memory().blanks_omitted()
         && !repeat::is_kept_if_omitted(write.resource, list.attribute.name);
-    let is_sent_back = View::of(write.operation) == View::Whole || may_be_reset;
-    if !is_sent_back || !write.exchange.is_main(write.operation) {
-        return false;
-    }
+    let is_replaced = View::of(write.operation) == View::Whole || may_be_reset;
+    is_replaced && write.exchange.is_main(write.operation)
+}
+
+/// Whether sending `list` back would undo someone's change of a configured value. `refreshed` is the state that a refresh
+/// would have made of the read before the write.
+pub(crate) fn undoes_change(decision: &Decision, list: &List, refreshed: &Value) -> bool {
+    let content = decision.content();
     let parents = [content.config, decision.wanted(), content.prior];
     let snapshots = parents.map(|parent| Snapshot::of(list, parent));
     Snapshot::of(list, refreshed).elements.iter().any(|stored| {

@@ -7,11 +7,12 @@
 //! | `password = null`, after an import | `"secret"` | No read returns it | `changes_at` |
 //! | `size = 10`, for which the server has stored 16 | `16` | The object has that value | `is_already_stored` |
 //! | `lock_code = "4711"`, after an import | null | `-generate-config-out` writes null for a secret | `is_imported_secret` |
-//! | `password_wo_version = null` | `1` | An earlier release had no such attribute | `is_first_version` |
+//! | `password_wo_version = null` | `1` | An earlier release had no such attribute | `with_sent_values` |
+//! | `password = null`, which was write-only | `"secret"` | It matches the digest of the sent value | `with_sent_values` |
 
-use super::imported;
 use super::real_changes::{Values, changes_at};
 use super::state_gaps::StateGaps;
+use super::{imported, write_only_versions};
 use crate::convergence::{Memory, observations, substitutes};
 use crate::declaration::Resource;
 use crate::private_state::Record;
@@ -26,7 +27,12 @@ pub(super) fn drop_needless(
 ) {
     let values = Values {
         config: request.config,
-        prior: request.prior,
+        prior: &write_only_versions::with_sent_values(
+            resource,
+            record,
+            request.prior,
+            &response.plan,
+        ),
         plan: &response.plan,
     };
     let gaps = StateGaps::of(record);
@@ -40,7 +46,6 @@ pub(super) fn drop_needless(
                 values.plan,
                 values.prior,
             )
-            && !is_first_version(resource, record, &address)
             && !is_imported_secret(resource, record, path, values.config)
     });
 }
@@ -58,13 +63,6 @@ pub(crate) fn is_already_stored(
         return true;
     }
     memory.is_imported() && imported::has_planned_value(resource, address, plan, prior)
-}
-
-/// Whether `address` is a version attribute such as `password_wo_version` that a later release of the provider has
-/// added. Its first value is no change, because the earlier release has sent the write-only value already.
-fn is_first_version(resource: &Resource, record: &Record, address: &str) -> bool {
-    let mut versions = resource.binding.versions.iter();
-    versions.any(|(secret, version)| *version == address && record.untracked.contains(*secret))
 }
 
 /// Whether `path` leads to a secret of an imported object that no configuration has had, and so none has removed.

@@ -42,21 +42,10 @@ pub(super) async fn run(
 
     adjust_plan(resource, &record, request, response).await;
 
-    if response.requires_replace.is_empty() {
-        let values = [request.config, request.prior, &response.plan];
-        hooks::check_planned_constraints(declaration, values, &mut response.diagnostics);
-        // The check builds the apply's requests, which take the private state from `resource`.
-        *resource.private.get() = Record::load(&response.private);
-        let checked = write::check::check_planned_secrets(resource, request, &response.plan);
-        if let Err(failure) = Box::pin(checked).await {
-            failure.report(resource.cannot("plan"), &mut response.diagnostics);
-        } else if let Err(failure) =
-            write::check::check_required_members(resource, request, &response.plan)
-        {
-            failure.report("Missing required attribute", &mut response.diagnostics);
-        }
-        resource.private.get().clone_from(&record);
-    }
+    // The checks build the apply's requests, which take the private state from `resource`.
+    *resource.private.get() = Record::load(&response.private);
+    check_requests(resource, request, response).await;
+    resource.private.get().clone_from(&record);
     if is_update && response.requires_replace.is_empty() {
         check_update(resource, &record, request, response);
         save_outline(declaration, &record, request, response);
@@ -99,6 +88,28 @@ async fn adjust_plan(
     }
     if let Err(failure) = hooks::planned(declaration, request, response) {
         failure.report(resource.cannot("plan"), &mut response.diagnostics);
+    }
+}
+
+/// Fails the plan if the apply would stop before a request.
+async fn check_requests(
+    resource: &RestResource,
+    request: &ModifyPlanRequest<'_>,
+    response: &mut ModifyPlanResponse,
+) {
+    let is_replacement = !response.requires_replace.is_empty();
+    if !is_replacement {
+        let values = [request.config, request.prior, &response.plan];
+        hooks::check_planned_constraints(resource.declaration, values, &mut response.diagnostics);
+    }
+    let checked = write::check::check_planned_secrets(resource, request, response);
+    if let Err(failure) = Box::pin(checked).await {
+        failure.report(resource.cannot("plan"), &mut response.diagnostics);
+    } else if !is_replacement
+        && let Err(failure) =
+            write::check::check_required_members(resource, request, &response.plan)
+    {
+        failure.report("Missing required attribute", &mut response.diagnostics);
     }
 }
 

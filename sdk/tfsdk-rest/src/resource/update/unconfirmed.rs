@@ -16,7 +16,7 @@ use crate::resource::RestResource;
 use crate::resource::state::settle::Written;
 use crate::resource::write::{self, DESCEND, SKIP_MEMBERS, check};
 use crate::value::secrets::mask;
-use crate::value::{declared, is_empty, pointer};
+use crate::value::{declared, is_empty, places, pointer};
 use crate::wire::request::{Content, Decision, Effect, address};
 use std::collections::{BTreeMap, BTreeSet};
 use tfsdk::{Diagnostics, Value};
@@ -37,6 +37,7 @@ pub(super) fn unconfirmed(resource: &RestResource, decision: &Decision) -> Vec<U
     }
     // After an import, a value that is not configured may be somebody else's, and must not be cleared.
     let is_imported = resource.private.get().was_imported();
+    let config = decision.content().config;
     let mut changed = BTreeSet::new();
     let mut unchanged = BTreeMap::new();
     decision.walk(&mut |attribute, chain, step| {
@@ -49,8 +50,12 @@ pub(super) fn unconfirmed(resource: &RestResource, decision: &Decision) -> Vec<U
             changed.insert(address);
             return SKIP_MEMBERS;
         }
-        // Without a change, the effect is `Keep` if the attribute has a value to send.
-        let is_configured = effect == Effect::Keep;
+        // Without a change, the effect is `Keep` if the attribute has a value to send, or the mask that a refresh has found.
+        let is_unset = places::values(chain, config)
+            .into_iter()
+            .all(Value::is_null);
+        let is_mask_of_read = is_unset && has_mask(step.wanted);
+        let is_configured = effect == Effect::Keep && !is_mask_of_read;
         let can_be_cleared = !is_imported && is_cleared_on_removal(attribute);
         // An address inside a list or map does not say which element is meant, so that value cannot be sent alone.
         let is_outside_collections = declared(resource.declaration.attributes, &address).is_some();

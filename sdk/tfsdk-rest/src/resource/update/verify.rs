@@ -25,7 +25,7 @@ use crate::resource::state::interrupted;
 use crate::resource::state::settle::{self, Written, plan_or_prior};
 use crate::resource::write::{check, renewed_secrets};
 use crate::value::{declared, member, put};
-use crate::wire::request::{Content, Phase, is_merge_patch, kind};
+use crate::wire::request::{Content, Phase, is_json_patch, is_merge_patch, kind};
 use std::collections::BTreeSet;
 use tfsdk::Value;
 use tfsdk::resource::UpdateResponse;
@@ -184,12 +184,16 @@ pub(crate) fn carried_by(written: Written<'_>) -> Carried {
     let update = declaration.binding.update.as_ref();
     let body = update.map_or(Body::Changed, kind);
     let unchanged_before_update = before::before_writes(resource, exchange).intact;
+    let is_narrow_json_patch =
+        update.is_some_and(is_json_patch) && declaration.binding.has_exact_writes;
     Carried::Update {
         names,
         contested,
         intact: unchanged_before_update,
         is_partial: matches!(body, Body::Changed | Body::JsonPatch),
         // An echo is a whole object, but its unchanged values come from the last read, and not from the plan.
-        has_only_changes: body == Body::Echo || update.is_some_and(is_merge_patch),
+        has_only_changes: body == Body::Echo
+            || update.is_some_and(is_merge_patch)
+            || is_narrow_json_patch,
     }
 }

@@ -48,7 +48,17 @@ pub(super) async fn build_checked(
     check::check_changes_of_others(write)?;
     check::check_object(write, echoed)?;
     let request = build(write, echoed, current.as_ref())?;
-    check::check_moved_values(write, &request)?;
+    let depends_on = |address: &str| {
+        let sources = [echoed, current.as_ref()];
+        (write.exchange).depends_on(
+            write.operation,
+            write.arguments,
+            write.decision,
+            sources,
+            address,
+        )
+    };
+    check::check_added_values(write, &request, depends_on)?;
     check::check_rewritten(write, &request)?;
     Ok(Some(request))
 }

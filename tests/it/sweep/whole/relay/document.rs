@@ -249,12 +249,23 @@ impl Shape {
         }
     }
 
+    /// Whether `$current` would put the slots into the body without their secrets. The provider stops then, and advises `del`.
+    fn has_masks_only_in_current(&self) -> bool {
+        self.role == Role::Parent
+            && self.secrets == Secrets::Masked
+            && !self.has(Feature::SlotsInBody)
+            && !self.has(Feature::SlotsFromCurrent)
+    }
+
     fn add_rewrite(&self, relay: &mut Json) {
         let conversion = relay.pointer("/update/to/jq").and_then(Json::as_str);
         let conversion = conversion.unwrap_or(".");
         let expression = match self.rewrite {
             Rewrite::None => return,
             Rewrite::Envelope => format!("{conversion} | {{changes: .}}"),
+            Rewrite::OntoCurrent if self.has_masks_only_in_current() => {
+                format!("($current | del(.slots)) + . | {conversion}")
+            }
             Rewrite::OntoCurrent => format!("$current + . | {conversion}"),
             Rewrite::NextRevision => format!("{conversion} | .revision = $current.revision + 1"),
         };

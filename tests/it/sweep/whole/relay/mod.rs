@@ -77,6 +77,13 @@ fn the_draws_that_once_failed_pass() {
         563_689_218, // Someone had changed an element of a list that the update did not send, and the apply failed.
         114_836_224, // The read for the members made the default of a removed value look like its old one.
         811_142_962, // After a `PATCH` had reset a value, later ones restored the rotated secret of a member.
+        295_183_554, // The removal of `""` erased what someone had set since the plan.
+        295_184_513, // An element was destroyed, and the create of its replacement stopped.
+        295_184_587, // After a failed update, the mask in the state was taken for a configured value, and cleared.
+        295_183_666, // A `PATCH` had an unchanged value, because an expression converts it, and undid someone's change.
+        295_183_194, // The same inside an object of a merge patch.
+        295_182_986, // Someone had added one member and changed another, and the apply failed.
+        295_183_042, // Someone had changed a sibling of the value in a JSON Patch, and the apply failed.
     ]);
 }
 

@@ -66,6 +66,32 @@ async fn a_secret_that_current_has_too_is_not_taken_for_omitted() {
 }
 
 #[tokio::test]
+async fn an_expression_that_sends_members_without_their_secrets_stops() {
+    let shape = Shape {
+        role: Role::Parent,
+        rewrite: Rewrite::OntoCurrent,
+        features: vec![Feature::SlotsFromCurrent],
+        ..Shape::default()
+    };
+    let slot = json!({"label": "a", "weight": 1, "passphrase": "hush-first"});
+    let script = Script {
+        steps: vec![
+            create(&shape, json!({"slots": [slot]})),
+            change(json!({"note": "amber"})),
+        ],
+        shape,
+        ..Script::default()
+    };
+    let mut terraform = Terraform::new(Engine::Simulated, Transcript::new("relay", true));
+    let stop = script.run(&mut terraform).await.unwrap_err().detail;
+    assert!(
+        stop.contains("it may erase a secret: `slots.passphrase`"),
+        "{stop}"
+    );
+    assert!(stop.contains("remove that with `del`"), "{stop}");
+}
+
+#[tokio::test]
 async fn one_race_does_not_make_later_updates_overwrite() {
     let shape = Shape {
         update: Update::Patch,

@@ -94,6 +94,8 @@ pub enum Feature {
     ResetsFilters,
     /// The mapping has the safeguard `unmanaged_values`. Only written scripts have this.
     Safeguarded,
+    /// The expression sends the slots of `$current`, although their secrets are masked. Only written scripts have this.
+    SlotsFromCurrent,
 }
 
 #[derive(Clone, Debug, Default)]

@@ -16,6 +16,7 @@ use super::node::{Node, Role, UNKNOWN};
 use super::verdict::Verdict;
 use super::walk::resolve_unknowns;
 use super::{Against, Comparison};
+use crate::convergence::findings::Mismatch;
 use crate::declaration::Kind;
 use crate::value::{Resemblance, collection, elements};
 use pairing::{Counterparts, Pairs};
@@ -133,7 +134,12 @@ impl Comparison<'_> {
 
             let is_same_element =
                 pairs.is_exact[index] || is_paired_in_place || !expected.is_wholly_known();
-            if !is_same_element && self.result.differences.len() > differences_before {
+            // A value that the response lacks does not make it another element.
+            let differences = &self.result.differences[differences_before..];
+            let is_contradicted = differences
+                .iter()
+                .any(|one| one.mismatch != Mismatch::Missing);
+            if !is_same_element && is_contradicted {
                 self.result.differences.truncate(differences_before);
                 has_unrelated_pair = true;
             }

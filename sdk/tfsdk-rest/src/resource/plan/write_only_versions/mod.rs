@@ -16,15 +16,37 @@ pub(crate) use planned::plan_versions;
 pub(crate) use written::{remember, removed_secrets, unchanged};
 
 use crate::convergence::observations::chain;
-use crate::declaration::{Attribute, Clear};
+use crate::declaration::{Attribute, Clear, Resource};
+use crate::private_state::Record;
 use crate::resource::{RestResource, write};
-use crate::value::untyped;
+use crate::value::{at, digest, put, untyped};
 use tfsdk::{AttributePath, Value};
 
 /// Converts an address such as `auth.password` to Terraform's path.
 pub(crate) fn path(name: &str) -> AttributePath {
     let steps = name.split('.');
     steps.fold(AttributePath::root(), |path, step| path.attribute(step))
+}
+
+/// `prior` with the values of `plan` that the object has already, although an earlier release of the provider has stored
+/// them in another way: the first version of a value that has become write-only, and a value that has ceased to be so.
+pub(super) fn with_sent_values(
+    resource: &Resource,
+    record: &Record,
+    prior: &Value,
+    plan: &Value,
+) -> Value {
+    let versions = resource.binding.versions.iter();
+    let untracked = versions.filter(|(secret, _)| record.untracked.contains(*secret));
+    let first_versions = untracked.map(|(_, version)| *version);
+    let sent = record.write_only.iter().filter(|(address, sent)| {
+        digest_input(at(plan, address)).is_some_and(|text| digest::matches(sent, &text))
+    });
+    let mut completed = prior.clone();
+    for address in first_versions.chain(sent.map(|(address, _)| address.as_str())) {
+        put(&mut completed, address, at(plan, address).clone());
+    }
+    completed
 }
 
 /// Whether the mapping says how to clear the write-only value at `address`, and an update can do that.

@@ -271,10 +271,7 @@ pub(crate) fn require_none(write: Write<'_>, losses: BTreeSet<Loss>) -> Result<(
     .or_advise(&way_on(loss))
     .stopping(Stop::Secret);
     if loss.address.is_empty() {
-        return Err(failure.for_maintainer(
-            "if the API keeps this secret, add an attribute for it with `undocumented`, and say how by `kept_by`. If \
-             it keeps all that a request omits, set that request's `body` to `changed`.",
-        ));
+        return Err(with_advice_for_undeclared(write, failure));
     }
     let (condition, fact) = match loss.cause {
         Cause::Digest => ("reads return this secret itself", Trait::KeptBy("mask")),
@@ -298,6 +295,22 @@ pub(crate) fn require_none(write: Write<'_>, losses: BTreeSet<Loss>) -> Result<(
         ),
         _ => failure,
     })
+}
+
+fn with_advice_for_undeclared(write: Write<'_>, failure: Failure) -> Failure {
+    let failure = failure.for_maintainer(
+        "if the API keeps this secret, add an attribute for it with `undocumented`, and say how by `kept_by`. If it \
+         keeps all that a request omits, set that request's `body` to `changed`.",
+    );
+    if !write
+        .exchange
+        .needs_current(write.operation, write.decision)
+    {
+        return failure;
+    }
+    failure.also_for_maintainer(
+        "If it comes from a property of `$current` that the request does not need, remove that with `del`.",
+    )
 }
 
 fn reason(loss: &Loss) -> String {

@@ -20,7 +20,7 @@ mod uncarried;
 pub(crate) use lost_secrets::{
     History, check_object, check_rewritten, dropped_secrets, note_created, note_unset, require_none,
 };
-pub(crate) use overwrites::{changed_outside, check_changes_of_others, check_moved_values};
+pub(crate) use overwrites::{changed_outside, check_added_values, check_changes_of_others};
 pub(crate) use planned_secrets::check_planned_secrets;
 pub(crate) use required_members::check_required_members;
 pub(crate) use uncarried::{can_update, check_updatable_at_all, warn_of_fixed, warn_of_uncarried};

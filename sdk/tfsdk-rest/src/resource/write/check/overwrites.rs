@@ -6,98 +6,142 @@
 //! | `[a]` | `[a]` | `[a, b]` | Is not sent |
 //! | `[a]` | `[a, c]` | `[a, b]` | Is not sent |
 //! | `"a"` | `"c"` | `"b"` | Is sent, since the plan showed its result |
+//! | `""` | Null | `"b"` | Is not sent, since the plan showed no loss |
 
-use crate::convergence::unplanned::{self, Sides};
+use crate::convergence::unplanned::{self, Sides, Unplanned};
 use crate::declaration::{Attribute, Kind};
 use crate::failure::{Failure, Stop};
+use crate::resource::members::list::List;
 use crate::resource::members::{self, in_parent};
-use crate::resource::preserve::before;
-use crate::resource::write::Write;
-use crate::value::{member, pointer};
+use crate::resource::preserve::before::{self, Before};
+use crate::resource::write::{Write, in_body};
+use crate::value::{embedded, member, pointer};
 use crate::wire::request::{Content, Payload, Request, View};
 use tfsdk::Value;
+use tfsdk::value::json::Json;
 
+/// Checks the values that the decision of `write` replaces.
 pub(crate) fn check_changes_of_others(write: Write<'_>) -> Result<(), Failure> {
-    let (exchange, declaration) = (write.exchange, write.resource.declaration);
-    let Some([config, plan]) = exchange.concurrent_changes().planned().cloned() else {
+    let Some(race) = Race::of(write) else {
         return Ok(());
     };
-    // A repair follows a request that has replaced the same values.
-    let is_repair =
-        (exchange.ledger().accepted()).any(|entry| entry.is_of(write.operation) && !entry.has_more);
-    if is_repair {
-        return Ok(());
-    }
-    let prior = &exchange.concurrent_changes().prior().clone();
-    let before = before::before_writes(write.resource, exchange);
-    let is_merged = View::of(write.operation) == View::Merge || write.decision.stored.is_some();
-    let mut replaced = match declaration.binding.element {
+    let declaration = write.resource.declaration;
+    let replaced = match declaration.binding.element {
         Some(_) => Vec::from_iter(declaration.attributes),
         None => write.decision.replaced_by(write.operation),
     };
-    replaced.retain(|one| before.has_drifted(one.name) && !members::has_members(declaration, one));
-    let mut expected = plan.clone();
-    if is_merged {
-        replaced.retain(|one| !is_document(one) && !one.kind.has(is_document));
-        expected = merged(&before.state, prior, &plan);
+    let is_merged = View::of(write.operation) == View::Merge || write.decision.stored.is_some();
+    let mut undone = race.undone_in(replaced, is_merged);
+    undone.extend(race.undone_lists(|list| in_parent::is_sent_back(write, list)));
+    require_none(write, undone)
+}
+
+/// Checks the unchanged values that an expression has put into a partial `request`, as `{changes: .}` and
+/// `.ttl |= . * 60` do. `depends_on` says whether the request would be another one without the value at an address.
+pub(crate) fn check_added_values(
+    write: Write<'_>,
+    request: &Request,
+    depends_on: impl Fn(&str) -> bool,
+) -> Result<(), Failure> {
+    let transforms = write.exchange.transforms;
+    if !transforms.is_some_and(|all| all.sees_unchanged(write.operation)) {
+        return Ok(());
     }
-    if let Some(unconfigured) = exchange.concurrent_changes().unconfigured() {
-        unconfigured.put_into(&mut expected);
-    }
-    let sides = Sides {
-        plan: &plan,
-        prior,
-        refreshed: &before.state,
-        before: &before.state,
-        after: &expected,
+    let Some(race) = Race::of(write) else {
+        return Ok(());
     };
-    let content = Content::update(&config, &plan, prior);
-    let mut undone = unplanned::find(declaration.attributes, &replaced, content, sides);
-    // A list under `members` goes back as it was read, except for its configured values.
-    for list in in_parent::lists_in_update(declaration) {
-        let name = list.attribute.name;
-        if before.has_drifted(name) && in_parent::undoes_change(write, &list, &before.state) {
-            undone.insert(name.to_owned());
+    let offered = in_body(write.resource.declaration, write.operation).collect();
+    let is_merged = false;
+    let mut undone = race.undone_in(offered, is_merged);
+    undone.retain(|address| depends_on(address));
+    let body = Payload::of(request).json();
+    undone.extend(race.undone_lists(|list| has_at_any_depth(&body, list.attribute)));
+    require_none(write, undone)
+}
+
+/// A planned update, and the object as others have left it since the plan.
+struct Race<'a> {
+    write: Write<'a>,
+    config: Value,
+    plan: Value,
+    prior: Value,
+    before: Before,
+}
+
+impl<'a> Race<'a> {
+    /// `None` if no plan has shown the write, or if it is a repair, which follows a request that has replaced the same values.
+    fn of(write: Write<'a>) -> Option<Self> {
+        let exchange = write.exchange;
+        let [config, plan] = exchange.concurrent_changes().planned().cloned()?;
+        let is_repair = (exchange.ledger().accepted())
+            .any(|entry| entry.is_of(write.operation) && !entry.has_more);
+        if is_repair {
+            return None;
         }
+        let prior = exchange.concurrent_changes().prior().clone();
+        let before = before::before_writes(write.resource, exchange);
+        Some(Self {
+            write,
+            config,
+            plan,
+            prior,
+            before,
+        })
     }
-    match undone.is_empty() {
-        true => Ok(()),
-        false => Err(changed_outside(write, undone)),
+
+    /// The addresses of their changes that a request with the top-level attributes `replaced` undoes.
+    fn undone_in(&self, mut replaced: Vec<&'static Attribute>, is_merged: bool) -> Unplanned {
+        let (declaration, current) = (self.write.resource.declaration, &self.before.state);
+        let (plan, prior) = (&self.plan, &self.prior);
+        replaced.retain(|one| {
+            self.before.has_drifted(one.name) && !members::has_members(declaration, one)
+        });
+        if replaced.is_empty() {
+            return Unplanned::new();
+        }
+        let mut expected = plan.clone();
+        if is_merged {
+            replaced.retain(|one| !is_document(one) && !one.kind.has(is_document));
+            expected = merged(current, prior, plan);
+        }
+        if let Some(unconfigured) = self.write.exchange.concurrent_changes().unconfigured() {
+            unconfigured.put_into(&mut expected);
+        }
+        let sides = Sides {
+            plan,
+            prior,
+            refreshed: current,
+            before: current,
+            after: &expected,
+        };
+        let content = Content::update(&self.config, plan, prior);
+        unplanned::find(declaration.attributes, &replaced, content, sides)
+    }
+
+    /// The same for the lists under `members`, which go back as they were read, except for their configured values.
+    fn undone_lists(&self, is_sent: impl Fn(&List) -> bool) -> Unplanned {
+        let mut lists = in_parent::lists_in_update(self.write.resource.declaration);
+        lists.retain(|list| {
+            self.before.has_drifted(list.attribute.name)
+                && is_sent(list)
+                && in_parent::undoes_change(self.write.decision, list, &self.before.state)
+        });
+        lists
+            .iter()
+            .map(|list| list.attribute.name.to_owned())
+            .collect()
     }
 }
 
-/// Stops a partial `request` into which an expression has moved a configured value that someone has changed since the plan,
-/// as `{changes: .}` does. The decision has no such value, so [`check_changes_of_others`] does not see it.
-pub(crate) fn check_moved_values(write: Write<'_>, request: &Request) -> Result<(), Failure> {
-    let (exchange, decision) = (write.exchange, write.decision);
-    let sees_unchanged =
-        (exchange.transforms).is_some_and(|all| all.sees_unchanged(write.operation));
-    let was_planned = exchange.concurrent_changes().planned().is_some();
-    if !sees_unchanged || !was_planned || exchange.ledger().has_written() {
-        return Ok(());
-    }
-    let (before, content) = (
-        before::before_writes(write.resource, exchange),
-        decision.content(),
-    );
-    let body = Payload::of(request).json();
-    let decided = decision.replaced_by(write.operation);
-    let is_undone = |one: &&Attribute| {
-        let is_configured =
-            !member(content.config, one.name).is_null() && !decision.is_ignored(one.name);
-        let is_decided = decided.iter().any(|other| other.name == one.name);
-        let mut envelopes = body.as_object().into_iter().flatten();
-        let is_moved =
-            envelopes.any(|(_, inner)| inner.pointer(&pointer::in_request(one)).is_some());
-        is_configured && !is_decided && is_moved && before.has_drifted(one.name)
-    };
-    let undone = Vec::from_iter(
-        decision
-            .attributes
-            .iter()
-            .filter(is_undone)
-            .map(|one| one.name),
-    );
+fn has_at_any_depth(body: &Json, attribute: &Attribute) -> bool {
+    let (place, mut is_found) = (pointer::in_request(attribute), false);
+    embedded::walk("", body, &mut |_, object| {
+        is_found |= object.pointer(&place).is_some()
+    });
+    is_found
+}
+
+fn require_none(write: Write<'_>, undone: Unplanned) -> Result<(), Failure> {
     match undone.is_empty() {
         true => Ok(()),
         false => Err(changed_outside(write, undone)),

@@ -1,6 +1,6 @@
 //! Fails a plan whose apply would stop for a secret. It reads the object, and builds and checks each request as the apply
-//! does. Any other failure is left to the apply. So are the create and the destroy of an `element`, since the same apply may
-//! first remove the sibling that has the secret.
+//! does. Any other failure is left to the apply. So are the destroy of an `element` and a create that replaces none, since the
+//! same apply may first remove the sibling that has the secret.
 //!
 //! ```text
 //! configuration: accounts = [{name = "ann", password = "s3"}]
@@ -26,24 +26,38 @@ use crate::value::{embedded, is_empty, pointer, untyped};
 use crate::wire::request::losses::{is_set_apart, is_unread_text};
 use crate::wire::request::{Content, Decision, View};
 use tfsdk::Value;
-use tfsdk::resource::ModifyPlanRequest;
+use tfsdk::resource::{ModifyPlanRequest, ModifyPlanResponse};
 
-/// Checks the write that leads from `request` to `plan`.
+/// Checks the write that leads from `request` to the plan of `response`.
 pub(crate) async fn check_planned_secrets(
     resource: &RestResource,
     request: &ModifyPlanRequest<'_>,
-    plan: &Value,
+    response: &ModifyPlanResponse,
 ) -> Result<(), Failure> {
-    let (declaration, config) = (resource.declaration, request.config);
+    let (declaration, config, plan) = (resource.declaration, request.config, &response.plan);
     // Terraform plans again during the apply, when the unknown values are known.
     if plan == request.prior || !config.is_wholly_known() {
         return Ok(());
     }
-    let is_update = !plan.is_null() && !request.prior.is_null();
-    if declaration.binding.element.is_some() && !is_update {
+    let is_element = declaration.binding.element.is_some();
+    let is_replacement = !response.requires_replace.is_empty();
+    // The create of a replacement gets a plan of its own, which does not say which element goes first.
+    let is_left_to_later = if is_element {
+        plan.is_null()
+    } else {
+        is_replacement
+    };
+    if is_left_to_later {
         return Ok(());
     }
-    let prior = &import::listed::without_unlisted_imports(resource, plan, request.prior);
+    let (prior, replaced) = match is_replacement {
+        true => (&Value::Null, request.prior),
+        false => (
+            &import::listed::without_unlisted_imports(resource, plan, request.prior),
+            &Value::Null,
+        ),
+    };
+    let is_update = !plan.is_null() && !prior.is_null();
     let Some((decision, operations)) = planned_write(resource, config, plan, prior) else {
         return Ok(());
     };
@@ -73,7 +87,7 @@ pub(crate) async fn check_planned_secrets(
         let exchange = &new_exchange();
         let write = Write::new(resource, exchange, operation, arguments, &decision);
         if may_lack_secret(write) {
-            only_for_secret(Box::pin(rehearse(write)).await)?;
+            only_for_secret(Box::pin(rehearse(write, replaced)).await)?;
         }
     }
     if is_update && let Some(read) = &declaration.binding.read {
@@ -91,13 +105,13 @@ fn only_for_secret(result: Result<(), Failure>) -> Result<(), Failure> {
     }
 }
 
-async fn rehearse(write: Write<'_>) -> Result<(), Failure> {
+async fn rehearse(write: Write<'_>, replaced: &Value) -> Result<(), Failure> {
     read_first::read_first(write).await?;
     let mut decision = write.decision.clone();
     decision.omit_masks(write.decision.content().config);
     let write = write.with(&decision);
     if write.resource.declaration.binding.element.is_some() {
-        return element::rehearse(write).await;
+        return element::rehearse(write, replaced).await;
     }
     let Prepared::Body { decision, echoed } = echo::prepare(write).await? else {
         return Ok(());
@@ -116,7 +130,7 @@ async fn rehearse(write: Write<'_>) -> Result<(), Failure> {
 }
 
 /// `None` unless the apply writes an object that exists: by an update, a reset in place of a delete, or the create of an
-/// object that always exists.
+/// element or of an object that always exists.
 fn planned_write(
     resource: &RestResource,
     config: &Value,
@@ -126,8 +140,8 @@ fn planned_write(
     let (declaration, binding) = (resource.declaration, resource.declaration.binding);
     if prior.is_null() {
         let decision = write::decision(declaration, Content::create(config, plan));
-        return adoption::always_exists(declaration)
-            .then(|| (decision, Vec::from_iter(&binding.create)));
+        let writes_existing = adoption::always_exists(declaration) || binding.element.is_some();
+        return writes_existing.then(|| (decision, Vec::from_iter(&binding.create)));
     }
     let decision = if plan.is_null() {
         let OnDestroy::Reset(values) = binding.on_destroy else {

@@ -32,11 +32,12 @@ use crate::failure::Stop;
 use crate::resource::concurrency::shared_object;
 use crate::resource::waiting::consistency;
 use crate::value::entries;
-use crate::wire::request::is_merge_patch;
+use crate::wire::request::{Phase, is_merge_patch};
 use edit::Edited;
 use neighbours::ParentWrite;
 use parent::{Collection, Parent};
 use std::collections::BTreeSet;
+use tfsdk::Value;
 use tfsdk::value::json::Json;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -64,20 +65,45 @@ pub(crate) async fn send_or_edit_parent(
     }
 }
 
-/// Builds and checks the update of an element, and sends only its read.
-pub(crate) async fn rehearse(write: Write<'_>) -> Result<(), Failure> {
+/// Builds and checks the write of an element, and sends only its read. A create is checked only if it replaces an element:
+/// the one with the state `replaced`, or else one with the same key. A stop in the apply would come after that was destroyed.
+pub(crate) async fn rehearse(write: Write<'_>, replaced: &Value) -> Result<(), Failure> {
     let binding = write.resource.declaration.binding;
     let (Some(element), Some(read)) = (binding.element, &binding.read) else {
         return Ok(());
     };
     let reply = write.exchange.call(read, write.arguments, None).await?;
-    let parent = Parent::from_reply(write, Collection { read, element }, reply)?;
+    let mut parent = Parent::from_reply(write, Collection { read, element }, reply)?;
+    if write.decision.phase == Phase::Create {
+        let arguments = if replaced.is_null() {
+            write.arguments
+        } else {
+            replaced
+        };
+        let has_removed = remove_in_rehearsal(Write { arguments, ..write }, &mut parent)?;
+        if !has_removed && replaced.is_null() {
+            return Ok(());
+        }
+    }
     let is_repeat = false;
     let Edited::Parent(edited) = edit::apply(write, &parent, Intent::Put, is_repeat)? else {
         return Ok(());
     };
     let body = body_of(write, &parent, &edited, &BTreeSet::new());
     secrets::check_parent(write, &parent, &edited, &body)
+}
+
+/// Makes `parent` what a read will return once the element of `write` is destroyed. Returns whether it had that element.
+fn remove_in_rehearsal(write: Write<'_>, parent: &mut Parent) -> Result<bool, Failure> {
+    let may_exist = true;
+    let Edited::Parent(edited) = edit::apply(write, parent, Intent::Remove, may_exist)? else {
+        return Ok(false);
+    };
+    let [before, after] =
+        [&parent.without_masks, &edited].map(|json| parent.collection.elements(json).len());
+    parent.with_masks = secrets::without_own_element(parent, &edited);
+    parent.without_masks = edited;
+    Ok(after < before)
 }
 
 /// Reads, edits and writes the parent. Starts over from the read after a conflict (once), and after each rejection of

@@ -77,7 +77,7 @@ pub(super) fn check_parent(
 }
 
 /// The parent as it was read, without the element that `edited` changes or removes.
-fn without_own_element(parent: &Parent, edited: &Json) -> Json {
+pub(super) fn without_own_element(parent: &Parent, edited: &Json) -> Json {
     let (mut read, place) = (parent.with_masks.clone(), parent.collection.pointer());
     let [before, after] =
         [&parent.without_masks, edited].map(|json| json.pointer(&place).unwrap_or(&Json::Null));
