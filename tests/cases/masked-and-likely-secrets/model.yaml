@@ -172,6 +172,22 @@ resources:
           because: its name or description suggests a secret
         - rule: mapping.attribute
           because: the mapping sets `sensitive`
+      primary_key:
+        wire: primary_key
+        kind: string
+        presence: computed
+        plan: changes_on_update
+        sent: always
+        returned: always
+        sensitive: true
+        equality: exact
+        reasons:
+        - rule: presence.answer_only
+          because: no request accepts it
+        - rule: plan.volatile
+          because: an update of the object may change it
+        - rule: sensitive.suspected
+          because: 'it is called a key, and does not seem to be an identifier; `sensitive: false` shows it'
       routing_key:
         wire: routing_key
         kind: string
@@ -187,6 +203,22 @@ resources:
           because: it is optional in requests, and null means unset
         - rule: sensitive.suspected
           because: 'its name is that of a secret; `sensitive: false` shows it'
+      sas_url:
+        wire: sas_url
+        kind: string
+        presence: computed
+        plan: changes_on_update
+        sent: always
+        returned: always
+        sensitive: true
+        equality: exact
+        reasons:
+        - rule: presence.answer_only
+          because: no request accepts it
+        - rule: plan.volatile
+          because: an update of the object may change it
+        - rule: sensitive.suspected
+          because: 'such a URL often holds credentials; `sensitive: false` shows it'
       script:
         wire: script
         kind: string
@@ -201,6 +233,22 @@ resources:
           because: it is optional in requests and never returned
         - rule: sensitive.write_only
           because: the document marks it as write-only
+      secondary_key:
+        wire: secondary_key
+        kind: string
+        presence: computed
+        plan: changes_on_update
+        sent: always
+        returned: always
+        sensitive: true
+        equality: exact
+        reasons:
+        - rule: presence.answer_only
+          because: no request accepts it
+        - rule: plan.volatile
+          because: an update of the object may change it
+        - rule: sensitive.suspected
+          because: 'it is called a key, and does not seem to be an identifier; `sensitive: false` shows it'
       token_kind:
         wire: token_kind
         kind: string
@@ -268,7 +316,7 @@ resources:
     - rule: read.get_item
       because: '`GET /lamps/{id}` scores 10: GET on the item (10)'
     - rule: update.covers_create
-      because: '`PUT /lamps/{id}` scores 8: PUT on the item with 14 of the create''s 14 fields (8)'
+      because: '`PUT /lamps/{id}` scores 8: PUT on the item with 17 of the create''s 17 fields (8)'
     - rule: delete.item
       because: '`DELETE /lamps/{id}` scores 10: DELETE on the item (10)'
     - rule: name.noun

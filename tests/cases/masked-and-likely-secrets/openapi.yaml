@@ -21,6 +21,9 @@ components:
       properties:
         pass_code: {type: string, format: password, example: "********"}
         dsn: {type: [string, "null"], example: "<redacted>"}
+        primary_key: {type: string, readOnly: true}
+        secondary_key: {type: string, readOnly: true}
+        sas_url: {type: string, readOnly: true}
         routing_key: {type: [string, "null"]}
         tokens: {type: [array, "null"], items: {type: string}}
         token_kind: {type: [string, "null"], enum: [a, b]}

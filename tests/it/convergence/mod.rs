@@ -22,6 +22,7 @@ mod imports;
 mod json_patches;
 mod keeping;
 mod keyed_maps;
+mod last_checks;
 mod learning;
 mod lookups;
 mod lost_changes;

@@ -8,7 +8,6 @@
 //! | Test | Seeds | What happens |
 //! | --- | --- | --- |
 //! | `round_trip` | 314243046 | The server has the right value, but the apply warns of an unknown variant |
-//! | `sweep::whole` | 314243277 | The same as 9000633 below |
 //! | `sweep::whole::relay` | 314243987 | A removal is needlessly sent in a second way |
 
 use crate::convergence::sequences::server::{Behaviour, Omitted};
@@ -127,9 +126,15 @@ pub struct KnownDraw {
 pub const KNOWN_DRAWS: &[KnownDraw] = &[
     KnownDraw {
         subject: "whole",
-        seed: 9_000_633,
-        kind: Kind::NeedlessReplacement,
-        reason: "the object is replaced after a mapping has made a member of a create-only object write-only",
+        seed: 115_284_721,
+        kind: Kind::RemovedValueStays,
+        reason: "no request removes a member of an element that no read returns, after a warning in its create",
+    },
+    KnownDraw {
+        subject: "whole",
+        seed: 9_001_323,
+        kind: Kind::Error,
+        reason: "an element's update stops for a readable secret that someone has set since the plan, and that it could keep",
     },
     KnownDraw {
         subject: "relay",

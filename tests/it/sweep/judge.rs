@@ -62,6 +62,7 @@ pub struct Fault {
 /// Whether `errors` say that the provider has not sent a write that may erase a secret.
 pub fn is_stop_for_secret(errors: &str) -> bool {
     errors.contains("was not sent, because it may erase a secret")
+        || errors.contains("was not sent, because it may erase a value")
 }
 
 /// Whether they say that it has not sent one that was built from an outdated plan or read.

@@ -40,7 +40,7 @@ pub const OTHER_KEYS: &str = "attribute cache display event field foreign group 
 
 /// Words before a URL that is mostly given with its credentials.
 pub const CONNECTIONS: &str =
-    "amqp connection database db jdbc mongo postgres redis slack trigger webhook";
+    "amqp connection database db jdbc mongo postgres presigned redis sas slack trigger webhook";
 
 /// Signs in a description that a free-form object holds credentials.
 pub const CREDENTIALS: &[&str] = &["credential", "password", "secret", "sensitive"];

@@ -2,11 +2,12 @@
 //! /teams/{id}/members`. Their results are merged into the object.
 
 use super::elements::{Elements, Found};
+use super::origin::Wording;
 use super::{Exchange, Reply};
-use crate::declaration::{Operation, Resource, SoftDelete, Then};
+use crate::declaration::{Operation, Resource, Safeguard, SoftDelete, Then};
 use crate::failure::Failure;
 use crate::hooks::Transforms;
-use crate::value::{Misfit, declared, member, pointer, put};
+use crate::value::{Misfit, declared, is_zero, member, pointer, put};
 use crate::wire::response::{self, Decoded};
 use tfsdk::value::json::Json;
 use tfsdk::{Step, Value};
@@ -192,7 +193,18 @@ async fn send<'a>(
         &[&arguments],
     )
     .with_hooks_of_parts(resource, exchange);
-    let json = fetch(&plain, read, &arguments).await?;
+    let is_in_state = supplied(read)
+        .iter()
+        .any(|name| !is_zero(member(exchange.prior, name)));
+    let is_expected =
+        is_in_state && !exchange.ledger().has_written() && exchange.has(Safeguard::Absence);
+    let json = match fetch(&plain, read, &arguments).await? {
+        Part::Unset(failure) if is_expected && is_of_gateway(&failure) => {
+            return Err(doubtful_404(failure));
+        }
+        Part::Unset(_) | Part::Empty => Json::object(),
+        Part::Found(json) => in_object(read, json),
+    };
     Ok((json, plain.transforms))
 }
 
@@ -214,42 +226,67 @@ fn arguments(resource: &Resource, known: &Value, returned: &Value) -> Value {
     arguments
 }
 
-/// The response as a part of the object. Only the main read decides whether the object exists, so
-/// "not found" means that this part is not set.
+/// What a further read has returned.
+enum Part {
+    Found(Json),
+    Empty,
+    /// "Not found". Only the main read decides whether the object exists, so this means that the part is not set.
+    Unset(Failure),
+}
+
 async fn fetch(
     exchange: &Exchange<'_>,
     read: &'static Operation,
     arguments: &Value,
-) -> Result<Json, Failure> {
-    let (place, found) = match read.wraps.strip_suffix("/*") {
-        Some(place) => (place, list(exchange, read, arguments).await?),
-        None => (read.wraps, value(exchange, read, arguments).await?),
-    };
-    let mut object = Json::object();
-    match found {
-        Some(json) if place.is_empty() => object = json,
-        Some(json) => {
-            object.insert(&pointer::of(place), json);
-        }
-        None => {}
+) -> Result<Part, Failure> {
+    match read.wraps.ends_with("/*") {
+        true => list(exchange, read, arguments).await,
+        false => value(exchange, read, arguments).await,
     }
-    Ok(object)
+}
+
+/// An object that has `json` in the place of the part.
+fn in_object(read: &Operation, json: Json) -> Json {
+    let place = read.wraps.strip_suffix("/*").unwrap_or(read.wraps);
+    if place.is_empty() {
+        return json;
+    }
+    let mut object = Json::object();
+    object.insert(&pointer::of(place), json);
+    object
+}
+
+fn is_of_gateway(failure: &Failure) -> bool {
+    failure
+        .not_found()
+        .is_some_and(|missing| Wording::of(&missing).is_like_a_gateway())
+}
+
+/// If the part counted as unset, the next update would replace whatever it has.
+fn doubtful_404(failure: Failure) -> Failure {
+    failure
+        .and("That response may come from a gateway and not from the API, so the state keeps the values that it would have.")
+        .advise("Run Terraform again later, and check any proxy in front of the API.")
+        .for_maintainer(
+            "if the API itself returns this for a part that is not set, add an entry with its `status` and a phrase of its \
+             `body` to that request's `gone`.",
+        )
 }
 
 async fn list(
     exchange: &Exchange<'_>,
     read: &'static Operation,
     arguments: &Value,
-) -> Result<Option<Json>, Failure> {
+) -> Result<Part, Failure> {
     let (mut elements, mut all) = (Elements::new(exchange, read, arguments, None)?, Vec::new());
     loop {
         match elements.next().await? {
             Found::Element(element) => all.push(element.json),
-            Found::Gone(_) => return Ok(None),
+            Found::Gone(failure) => return Ok(Part::Unset(failure)),
             // A partial list would plan to add what is already there.
             Found::End => match elements.unread() {
                 Some(unread) => return Err(Failure::new(unread)),
-                None => return Ok(Some(Json::Array(all))),
+                None => return Ok(Part::Found(Json::Array(all))),
             },
         }
     }
@@ -259,13 +296,13 @@ async fn value(
     exchange: &Exchange<'_>,
     read: &'static Operation,
     arguments: &Value,
-) -> Result<Option<Json>, Failure> {
+) -> Result<Part, Failure> {
     let accepted = match exchange.call(read, arguments, None).await? {
-        Reply::Gone(_) => return Ok(None),
+        Reply::Gone(failure) => return Ok(Part::Unset(failure)),
         reply => reply.accepted()?,
     };
     let Some(json) = exchange.json(read, &accepted, exchange.attributes)? else {
-        return Ok(None);
+        return Ok(Part::Empty);
     };
     let found = response::unwrap(&json, read.unwraps);
     let has_attribute = |found: &Json| {
@@ -278,7 +315,7 @@ async fn value(
         || response::is_notice(&json) && !response::parent_omits_collection(read, &json);
     match is_no_object || is_unusable && is_report {
         true => Err(exchange.error_in_success(&accepted, "the expected object")),
-        false => Ok(found.cloned()),
+        false => Ok(found.cloned().map_or(Part::Empty, Part::Found)),
     }
 }
 

@@ -81,6 +81,8 @@ pub(crate) struct Exchange<'a> {
     foreign: Learned,
     /// The hooks and expressions of the resource or data source, and the values that they can see.
     pub transforms: Option<Transforms<'a>>,
+    /// The state before this RPC, or null.
+    prior: &'a Value,
     error_checks: Option<ErrorChecks>,
     /// Set by `adding`.
     is_adding: bool,
@@ -127,6 +129,7 @@ impl<'a> Exchange<'a> {
             path_parameters,
             secrets: client.secrets(&secrets),
             transforms: None,
+            prior: &Value::Null,
             error_checks: None,
             is_adding: false,
             ledger: Shared::default(),

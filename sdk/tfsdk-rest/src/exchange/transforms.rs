@@ -14,6 +14,7 @@ impl<'a> Exchange<'a> {
     pub(crate) fn with_hooks(mut self, owner: Owner, known: Known<'a>) -> Self {
         let expressions = owner.expressions();
         self.transforms = Transforms::new(owner, expressions, known);
+        self.prior = known.prior.value();
         self.mask_converted_secrets();
         self.with_error_checks(Checked::Owner(owner))
     }

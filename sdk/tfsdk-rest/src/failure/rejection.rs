@@ -24,6 +24,9 @@ const REFUSALS: &str = "readonly immutable notwritable notwriteable noteditable 
 /// Folded phrases that do so only at the end of a clause: "not allowed before 7" is about a value.
 const FINAL_REFUSALS: &str = "notallowed notpermitted cannotbeset";
 
+/// With these, a clause is about the circumstances, as in "settings cannot be changed while a backup is running".
+const CONDITIONS: &str = "because during if unless until when while";
+
 /// Ordinary words end with shorter names, as "invalid" does with `id`.
 const MIN_DISTINCTIVE_NAME: usize = 8;
 
@@ -87,6 +90,9 @@ fn words(text: &str) -> impl Iterator<Item = String> {
 }
 
 fn is_refusal(clause: &str) -> bool {
+    if words(clause).any(|word| is_listed(&word, CONDITIONS)) {
+        return false;
+    }
     let clause = fold(clause);
     REFUSALS.split(' ').any(|phrase| clause.contains(phrase))
         || FINAL_REFUSALS.split(' ').any(|end| clause.ends_with(end))
@@ -105,6 +111,8 @@ mod tests {
             ("closes: Extra inputs are not permitted", true),
             ("closes is not allowed before opens", false),
             ("closes must be after opens", false),
+            ("hours cannot be changed while the shop closes", false),
+            ("closes is read-only during a sale", false),
             ("id is read-only; closes is too early", false),
         ] {
             let rejection = Rejection::new(message, "");

@@ -36,6 +36,14 @@ pub(crate) fn of_resource(resource: &Resource) -> Schema {
     for (address, change) in resource.binding.replaced_when {
         replacement::add(&mut attributes, resource.attributes, address, *change);
     }
+    let versions = Vec::from_iter(
+        resource
+            .binding
+            .versions
+            .iter()
+            .map(|(_, version)| *version),
+    );
+    replacement::spare_first_versions(&mut attributes, &versions);
     unread_members::relax(&mut attributes, resource.attributes);
     attributes.extend(timeouts::attribute(resource));
     let block = block(attributes, resource.doc, resource.deprecated);

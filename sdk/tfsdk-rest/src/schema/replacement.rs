@@ -2,10 +2,10 @@
 
 use super::Attributes;
 use crate::declaration::{Attribute, Change, Kind};
-use crate::value::{View, equal, from_text, identifying};
+use crate::value::{View, at, equal, from_text, identifying, put};
 use std::collections::BTreeSet;
 use tfsdk::Value;
-use tfsdk::schema::AttributeKind;
+use tfsdk::schema::{AttributeKind, PlanRule};
 
 /// Makes the attribute at `address` require replacement when it undergoes `change`.
 pub(super) fn add(
@@ -32,6 +32,54 @@ pub(super) fn add(
     {
         add(inner, members, rest, change);
     }
+}
+
+/// Keeps a create-only object from being replaced because the provider gives one of its write-only members a first version.
+/// `versions` has the addresses of the version attributes. Their own plan decides whether they replace it.
+pub(super) fn spare_first_versions(attributes: &mut Attributes, versions: &[&'static str]) {
+    let steps = Vec::from_iter(
+        versions
+            .iter()
+            .filter_map(|address| address.split_once('.')),
+    );
+    for name in BTreeSet::from_iter(steps.iter().map(|(name, _)| *name)) {
+        let inner = steps.iter().filter(|(outer, _)| *outer == name);
+        let inner = Vec::from_iter(inner.map(|(_, rest)| *rest));
+        let Some(attribute) = attributes.get_mut(name) else {
+            continue;
+        };
+        if let AttributeKind::Nested(_, members) = &mut attribute.kind {
+            spare_first_versions(members, &inner);
+        }
+        let rules = &mut attribute.plan_rules;
+        let is_conditional = rules.contains(&PlanRule::RequiresReplaceIfConfigured);
+        if !is_conditional && !rules.contains(&PlanRule::RequiresReplace) {
+            continue;
+        }
+        rules.retain(|rule| {
+            !matches!(
+                rule,
+                PlanRule::RequiresReplace | PlanRule::RequiresReplaceIfConfigured
+            )
+        });
+        *attribute = attribute
+            .clone()
+            .requires_replace_if("it changes", move |change| {
+                let is_exempt = is_conditional && change.config.is_null();
+                !is_exempt && without_first_versions(change, &inner) != *change.prior
+            });
+    }
+}
+
+/// The planned value without those of the `versions` that neither the configuration nor the state has.
+fn without_first_versions(change: &tfsdk::schema::Change<'_>, versions: &[&str]) -> Value {
+    let mut planned = change.planned.clone();
+    for version in versions {
+        if at(change.config, version).is_null() && at(change.prior, version).is_null() {
+            put(&mut planned, version, Value::Null);
+        }
+    }
+    planned
 }
 
 fn describe(change: Change) -> &'static str {

@@ -100,8 +100,13 @@ fn the_write_of_an_element_keeps_a_map_that_its_parent_has_sent_twice() {
 }
 
 #[test]
-fn a_create_only_value_that_ceases_to_be_write_only_replaces_nothing() {
-    WIDGETS_AND_TEAMS.require_passes(&[9_000_164]);
+fn a_create_only_value_that_becomes_or_ceases_to_be_write_only_replaces_nothing() {
+    WIDGETS_AND_TEAMS.require_passes(&[9_000_164, 9_000_633, 314_243_277, 115_284_797]);
+}
+
+#[test]
+fn a_subset_loses_its_removed_members_after_it_has_ceased_to_be_create_only() {
+    WIDGETS_AND_TEAMS.require_passes(&[115_284_419]);
 }
 
 #[test]

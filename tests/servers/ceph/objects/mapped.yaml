@@ -20,6 +20,8 @@ resources:
   role:
     attributes:
       scopes_permissions: {type: map(set(string))}
+      system: {undocumented: true, type: boolean, computed: true}  # a PUT with it gets a 500
   user:
     attributes:
       roles: {type: set(string)}
+      last_update: {undocumented: true, type: integer, computed: true, from: lastUpdate}  # the same

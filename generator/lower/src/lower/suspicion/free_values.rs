@@ -73,6 +73,10 @@ fn is_key(place: Place<'_>, words: &[String]) -> bool {
         return false;
     }
     match words {
+        // Credentials come in pairs, so that one can be rotated. A table has only one key.
+        [.., kind, _] if kind == "primary" => {
+            place.has_sibling(&place.name.replace("primary", "secondary"))
+        }
         [.., kind, _] => !is_listed(kind, OTHER_KEYS) && !names_type(place.types, kind),
         // A bare `key` that reads return names a value or an object.
         _ => !place.is_nested && !attribute.is_readable() && !place.has_sibling("value values"),

@@ -8,8 +8,8 @@
 //! ```
 
 use super::creation::{Creation, NewObject};
-use super::find;
 use super::read_back::read_back;
+use super::{dropped, find};
 use crate::convergence::Theirs;
 use crate::declaration::{Attribute, Operation};
 use crate::exchange::check_types;
@@ -247,5 +247,6 @@ async fn save_state(
     response.created(settled.state);
     // If sending a value again has left the object failed, that is reported only once the state is saved.
     exchange.ledger().check_waits()?;
+    Box::pin(dropped::check_none_dropped(creation, &object.state)).await?;
     Ok(settled.enforced)
 }

@@ -33,6 +33,7 @@
 //! | Did the API return an existing object? | `existing`, `origin`, `signs` |
 //! | Which waits and further writes finish the object? | `complete` |
 //! | Must it be read once more? | `read_back` |
+//! | Has the server dropped a create-only value? | `dropped` |
 
 mod adopt;
 mod body;
@@ -41,6 +42,7 @@ mod complete;
 mod confirm;
 pub(crate) mod conflict;
 mod creation;
+mod dropped;
 mod existing;
 mod find;
 mod id_errors;

@@ -9,16 +9,17 @@
 
 use super::reset_check::read_back;
 use crate::declaration::{Literal, Resource, Step};
-use crate::exchange::Reply;
 use crate::exchange::poll::WaitFailure;
+use crate::exchange::{Exchange, Reply};
 use crate::failure::Failure;
 use crate::hooks::Known;
 use crate::resource::concurrency::{etag, shared_object};
-use crate::resource::preserve::unmanaged;
+use crate::resource::preserve::{before, unmanaged};
 use crate::resource::side_effects::erased;
 use crate::resource::side_effects::{resent_secrets, unplanned};
 use crate::resource::state::settle;
 use crate::resource::update::decide;
+use crate::resource::waiting::consistency;
 use crate::resource::write::{self, Write, attempts, follow_ups};
 use crate::resource::{RestResource, absence, identity, read, waiting};
 use crate::value::{at, literal_value, put};
@@ -54,8 +55,7 @@ pub(super) async fn reset(
     ))
     .await?;
     // Terraform has planned no update, so one is planned here, from the object as the server has it.
-    let before = Box::pin(read::fetch(declaration, exchange, state)).await?;
-    let before = before.map_or(Value::Null, |found| found.value);
+    let before = Box::pin(read_current(declaration, exchange, state)).await?;
     let prior = &prior_for_reset(resource, state, before.clone(), values);
     let plan = with_values(declaration, prior, values);
     // A destroy has no configuration, so the plan serves as one.
@@ -110,6 +110,23 @@ pub(super) async fn reset(
     resent_secrets::warn_of_resent_secrets(resource, exchange, diagnostics);
     erased::warn_of_erased(resource, exchange, prior, decision, diagnostics).await;
     Ok(())
+}
+
+/// The object, or null if it was not found. Fails if reads keep returning an older revision than `state` has.
+async fn read_current(
+    declaration: &'static Resource,
+    exchange: &Exchange<'_>,
+    state: &Value,
+) -> Result<Value, Failure> {
+    exchange.concurrent_changes().check_against(state.clone());
+    let mut retries = consistency::read_retries(declaration, exchange);
+    loop {
+        let found = read::fetch(declaration, exchange, state).await?;
+        let object = found.map_or(Value::Null, |found| found.value);
+        if !before::awaits_newer_read(declaration, exchange, &object, &mut retries).await? {
+            return Ok(object);
+        }
+    }
 }
 
 /// `prior` with the reset `values` in place of its own.

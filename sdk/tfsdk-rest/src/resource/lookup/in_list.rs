@@ -178,7 +178,7 @@ pub(crate) async fn listed_ids(
 
 /// Calls `visit` with each listed object and its JSON. Skips those that are marked as deleted, or are of another
 /// variant.
-async fn each_listed(
+pub(crate) async fn each_listed(
     declaration: &'static Resource,
     exchange: &Exchange<'_>,
     known: &Value,

@@ -20,6 +20,7 @@ use super::list::List;
 use super::new_state::fill_unknown_inside;
 use super::plan::forget_computed;
 use super::races;
+use super::reads::read_list;
 use super::requests::{Bodies, ElementUpdate};
 use super::sent_edit::SentEdit;
 use super::session::{ElementFailure, Session};
@@ -32,7 +33,7 @@ use crate::declaration::Attribute;
 use crate::declaration::Sent;
 use crate::exchange::Accepted;
 use crate::failure::Failure;
-use crate::resource::preserve::reads::{read_object, unread};
+use crate::resource::preserve::reads::unread;
 use crate::resource::state::settle;
 use crate::resource::write::Write;
 use crate::resource::write::check::changed_outside;
@@ -317,14 +318,13 @@ async fn require_unchanged(
     values: [&Value; 2],
     json: &Json,
 ) -> Result<(), Failure> {
-    let read = read_object(write.resource, write.exchange, write.arguments)
-        .await
-        .map_err(unread)?;
-    let all = read.as_ref().and_then(|read| {
-        read.json()
-            .pointer(&pointer::of_attribute(list.attribute))?
-            .as_array()
-    });
+    let read = read_list(
+        write.resource.declaration,
+        write.exchange,
+        write.arguments,
+        list,
+    );
+    let read = read.await.map_err(unread)?;
     let is_unchanged = |current: &Json| {
         let stored = decode_quietly(list.element, current);
         let is_expected = |one: &Attribute| {
@@ -337,8 +337,7 @@ async fn require_unchanged(
             [json, current].map(|json| kept::of(list.members(), Content::unchanged(&stored), json));
         arguments.all(is_expected) && before == now
     };
-    // The main read lacks a list that has a request of its own.
-    match all.is_none_or(|all| all.iter().any(is_unchanged)) {
+    match read.json.iter().any(is_unchanged) {
         true => Ok(()),
         false => Err(changed_outside(write, [list.attribute.name])),
     }

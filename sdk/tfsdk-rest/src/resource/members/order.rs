@@ -28,6 +28,7 @@ impl Session<'_> {
         }
         if !removals.is_empty() {
             self.confirm_additions().await?;
+            self.confirm_values()?;
         }
         for removal in removals {
             self.complete(removal).await?;

@@ -8,7 +8,7 @@
 use crate::declaration::{Attribute, Resource, Step};
 use crate::exchange::poll::WaitFailure;
 use crate::exchange::{Accepted, Exchange, check_types};
-use crate::failure::{Failure, Observation};
+use crate::failure::{Failure, Observation, Trait};
 use crate::resource::RestResource;
 use crate::resource::waiting::{self, consistency};
 use crate::wire::request::{Content, Decision, Phase};
@@ -83,5 +83,23 @@ pub(super) fn unshown_addition(declaration: &Resource, collection: &'static Attr
         "the API only shows new elements late",
         declaration.type_name,
         &Observation::NewObjectNotFound,
+    )
+}
+
+/// The error for a new or updated element of `list` whose `member` the server has not stored as planned.
+pub(super) fn contradicted_element(
+    declaration: &Resource,
+    list: &'static Attribute,
+    member: &Attribute,
+) -> Failure {
+    let address = format!("{}.{}", list.name, member.name);
+    let text = format!(
+        "The API returns another value for `{address}` than was planned. So the provider has not sent the remaining \
+         removals. Run `terraform plan` to see it, and configure a value that the API keeps."
+    );
+    Failure::new(text).suggest_if(
+        "the API applies this value, but its responses do not show that",
+        declaration.type_name,
+        &Observation::Attribute(address, Trait::NeverShown),
     )
 }

@@ -10,11 +10,13 @@
 //! ```
 
 use super::list::List;
-use super::parent::{read_parent, unshown_addition};
+use super::parent::{contradicted_element, read_parent, unshown_addition};
 use super::sent_edit::SentEdit;
 use super::session::Session;
 use super::snapshot::{Snapshot, StoredElement};
-use crate::declaration::Resource;
+use crate::convergence::findings::Significance;
+use crate::convergence::{WriteValues, compare_first_write};
+use crate::declaration::{Attribute, Resource};
 use crate::exchange::Exchange;
 use crate::failure::Failure;
 use crate::resource::waiting::consistency;
@@ -120,6 +122,55 @@ impl Session<'_> {
             self.parent.resource.declaration,
             list.attribute,
         ))
+    }
+
+    /// Fails if the last read has an added or updated element with another value than the planned one, such as a lower role.
+    /// The apply would fail for that anyway, but only after the removals.
+    pub(crate) fn confirm_values(&self) -> Result<(), Failure> {
+        let Some(read) = &self.snapshot else {
+            return Ok(());
+        };
+        // The live test needs the finding of the final comparison.
+        if self.parent.exchange.client.is_inspected() {
+            return Ok(());
+        }
+        let mut written = self.sent.iter().filter(|(_, edit)| !edit.is_removal());
+        match written.find_map(|(slot, edit)| self.contradicted_member(*slot, edit, read)) {
+            Some(member) => Err(contradicted_element(
+                self.parent.resource.declaration,
+                self.list.attribute,
+                member,
+            )),
+            None => Ok(()),
+        }
+    }
+
+    fn contradicted_member(
+        &self,
+        slot: usize,
+        edit: &SentEdit,
+        read: &Snapshot,
+    ) -> Option<&'static Attribute> {
+        let (members, plan) = (self.list.members(), self.planned_of(slot));
+        let stored = read.find(self.list, plan)?;
+        let values = WriteValues {
+            config: self.config_of(slot),
+            plan,
+            prior: &Value::Null,
+            stored,
+        };
+        let compared = compare_first_write(members, values);
+        let mut differences = Vec::from_iter(compared.differences.iter().chain(&compared.similar));
+        differences.retain(|one| {
+            let is_shown = stored.get(&one.path).is_some_and(|value| !value.is_null());
+            one.significance == Significance::Contradiction && is_shown
+        });
+        let sent = match self.added.contains(&slot) {
+            true => Vec::from_iter(members),
+            false => edit.members.clone(),
+        };
+        sent.into_iter()
+            .find(|member| differences.iter().any(|one| one.is_in(member.name)))
     }
 
     /// Whether `edit` is a removal that a read may never show, because a remaining element has a similar key.

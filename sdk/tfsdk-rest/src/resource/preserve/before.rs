@@ -153,7 +153,7 @@ pub(super) fn predates_state(
 }
 
 /// Whether a computed attribute that changes with each write, such as `updated_at` or `revision`, is earlier in `read`.
-fn has_earlier_stamp(attributes: &[Attribute], read: &Value, prior: &Value) -> bool {
+pub(crate) fn has_earlier_stamp(attributes: &[Attribute], read: &Value, prior: &Value) -> bool {
     attributes.iter().any(|attribute| {
         let (read, prior) = (member(read, attribute.name), member(prior, attribute.name));
         // Only these nested objects describe the object itself. Another, such as `owner`, may have a timestamp of its

@@ -18,14 +18,15 @@ use crate::hooks::Known;
 use crate::private_state::Record;
 use crate::resource::absence::{self, Existence};
 use crate::resource::identity::{self, instances, reused_id};
+use crate::resource::preserve::before::has_earlier_stamp;
 use crate::resource::state::settle;
 use crate::resource::update::unconfirmed;
-use crate::resource::waiting::saved;
+use crate::resource::waiting::{consistency, saved};
 use crate::resource::write::follow_ups::unfinished;
 use crate::resource::{RestResource, import};
 use std::sync::Arc;
-use tfsdk::Value;
 use tfsdk::resource::{ReadRequest, ReadResponse};
+use tfsdk::{Diagnostics, Value};
 
 /// Sets `response.state`, to `None` if the object is gone.
 pub(crate) async fn refresh(
@@ -52,7 +53,7 @@ pub(crate) async fn refresh(
 
     let existence = match from_list::read_from_list(resource, &exchange, &prior).await {
         Some(found) => Existence::Read(found),
-        None => absence::fetch_unless_gone(resource, &exchange, &prior, diagnostics).await?,
+        None => fetch_current(resource, &exchange, &prior, diagnostics).await?,
     };
     response.state = match existence {
         // The requests after its delete are still due.
@@ -82,6 +83,25 @@ pub(crate) async fn refresh(
         }
     };
     Ok(())
+}
+
+/// Reads the object, and again while it has an older revision than `prior`. The last read counts, since the server may have
+/// restored a backup.
+async fn fetch_current(
+    resource: &RestResource,
+    exchange: &Exchange<'_>,
+    prior: &Value,
+    diagnostics: &mut Diagnostics,
+) -> Result<Existence, Failure> {
+    let declaration = resource.declaration;
+    let mut retries = consistency::read_retries(declaration, exchange);
+    loop {
+        let existence = absence::fetch_unless_gone(resource, exchange, prior, diagnostics).await?;
+        let lags = matches!(&existence, Existence::Read(found) if has_earlier_stamp(declaration.attributes, &found.value, prior));
+        if !lags || !retries.pause().await {
+            return Ok(existence);
+        }
+    }
 }
 
 /// The state for the object `found`. Also updates the private state, which was `private_before` before the read.

@@ -7,7 +7,7 @@
 //! | `seed`, write-only | keeps `seed` in the state, where it is null | that null does not prove that the object has no seed |
 
 use crate::convergence::{create_only, ignored, mark_configured, without_write_only};
-use crate::declaration::{Attribute, Kind, Presence, Resource};
+use crate::declaration::{Attribute, Equality, Kind, Presence, Resource};
 use crate::private_state::Record;
 use crate::resource::RestResource;
 use crate::resource::plan::write_only_versions;
@@ -50,9 +50,13 @@ pub(crate) fn recall_applied(
         record.created = false;
     }
     // Only optional and computed arguments need the outline: the prior state shows whether any other was configured.
-    // If the same arguments are still configured, none has been removed.
+    // If the same arguments are still configured, none has been removed, except for the members of a subset.
     let object = Kind::Object(attributes);
-    if !object.has(is_optional_computed) || *outline == ignored::outline(attributes, config) {
+    if !object.has(is_optional_computed) {
+        return;
+    }
+    let is_subset = |attribute: &Attribute| attribute.sameness() == Equality::Subset;
+    if !object.has(is_subset) && *outline == ignored::outline(attributes, config) {
         return;
     }
     // The last applied configuration, rebuilt from the outline and the values of the state.

@@ -22,9 +22,9 @@ use crate::convergence::{Difference, observations};
 use crate::failure::{Failure, Observation, Trait};
 use crate::resource::update::unconfirmed;
 use crate::resource::wrappers::default_values::differs_only_in_ignored;
-use crate::resource::write;
+use crate::resource::{members, write};
 use crate::value::secrets::{mask, may_be_secret};
-use crate::value::{Misfit, Resemblance, is_zero};
+use crate::value::{Misfit, Resemblance, declared, is_zero};
 use crate::wire::request::{Content, Phase};
 use tfsdk::{Diagnostics, Severity, Step, Value};
 
@@ -129,7 +129,15 @@ pub(super) fn report(
         .and("The state has what the API returns.")
         .advise(advice_after_error(&argument, cause));
     // A value that no request had may be someone else's change, which no line should hide.
-    if matches!(cause, Cause::Similar | Cause::NotStored) {
+    // Nor should one hide a member that has not come or gone.
+    let is_of_members = declared(declaration.attributes, &address)
+        .is_some_and(|collection| members::has_members(declaration, collection));
+    let has_line = match cause {
+        Cause::Similar => true,
+        Cause::NotStored => !is_of_members,
+        Cause::ChangedByOthers | Cause::NotSent => false,
+    };
+    if has_line {
         let (condition, fact) = accepting_fact(difference, &argument);
         let line = Observation::Attribute(address, fact);
         failure = failure.suggest_if(condition, declaration.type_name, &line);

@@ -156,6 +156,7 @@ pub(crate) fn with_body_advice(write: Write<'_>, reply: Reply, guarded: &Guarded
                 &format!("{rejects}, and keeps what a request omits"),
                 "changed",
             )
+            .also_for_maintainer("If it does not, declare each with `undocumented` and `computed`.")
         } else {
             failure.for_maintainer(&format!("if {rejects}, mark it `readOnly` in an overlay."))
         }

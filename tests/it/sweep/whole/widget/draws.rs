@@ -106,8 +106,11 @@ pub fn earlier_draw(draw: &Draw, dice: &mut Dice) -> Draw {
         } else {
             Shown::Plain
         };
+        // A hash for an ordinary value rightly fails the create, so that mapping leaves no state to begin with.
+        let cannot_create =
+            draw.fields[0].shown == Shown::Hashed && subject.key_of(Group::Visibility).is_none();
         let is_wanted = had_key || dice.chance(15);
-        if is_wanted && earlier.is_valid() {
+        if is_wanted && !cannot_create && earlier.is_valid() {
             return earlier;
         }
     }

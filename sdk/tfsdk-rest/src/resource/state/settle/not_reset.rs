@@ -74,12 +74,14 @@ fn has_sure_removal(declaration: &'static Resource, path: &AttributePath) -> boo
         || update.is_some_and(|update| View::of(update) == View::Whole)
 }
 
-/// Whether `stored` is empty, or an object with only the server's defaults.
+/// Whether `stored` is empty, the documented default, or an object with only the server's defaults.
 fn is_at_default(declaration: &'static Resource, path: &AttributePath, stored: &Value) -> bool {
     let attribute = observations::chain(declaration, path).pop();
     is_zero(stored)
         || attribute.is_some_and(|attribute| {
-            is_empty_document(attribute, stored) || has_defaults(attribute.kind.members(), stored)
+            attribute.server_default().as_ref() == Some(stored)
+                || is_empty_document(attribute, stored)
+                || has_defaults(attribute.kind.members(), stored)
         })
 }
 
