@@ -20,7 +20,7 @@ resources:
   role:
     attributes:
       scopes_permissions: {type: map(set(string))}
-      system: {undocumented: true, type: boolean, computed: true}  # a PUT with it gets a 500
+      system: {undocumented: true, type: bool, computed: true}  # a PUT with it gets a 500
   user:
     attributes:
       roles: {type: set(string)}
