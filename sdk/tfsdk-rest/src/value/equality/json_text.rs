@@ -21,6 +21,8 @@ pub(crate) fn canonical(json: Json, equality: Equality) -> Value {
 
 /// Parses `text` if it is a JSON array or object.
 pub(crate) fn parse_document(text: &str) -> Option<Json> {
+    // Most texts are no JSON, and the parser would word an error for each.
+    text.contains(['[', '{']).then_some(())?;
     Json::parse(text)
         .ok()
         .filter(|json| matches!(json, Json::Array(_) | Json::Object(_)))

@@ -40,8 +40,10 @@ impl Configured {
         let mut all = BTreeMap::new();
         for attribute in attributes.iter().filter(|one| !ids.contains(&one.name)) {
             let mut texts = BTreeSet::new();
-            for object in objects {
-                collect_attribute(attribute, member(object, attribute.name), &mut texts);
+            let mut collected = &Value::Null;
+            for value in objects.iter().map(|object| member(object, attribute.name)) {
+                collect_news(attribute, value, collected, &mut texts);
+                collected = value;
             }
             texts.retain(|text| !is_id_or_name(attributes, objects, ids, text));
             if !texts.is_empty() {
@@ -92,6 +94,27 @@ fn is_id_or_name(attributes: &[Attribute], objects: &[&Value], ids: &[&str], tex
     attributes.iter().any(|one| one.name == text) || objects.iter().any(has_id)
 }
 
+/// Skips what `collected` has too: the configuration, the plan and the state of a long list differ in few elements.
+fn collect_news(
+    attribute: &Attribute,
+    value: &Value,
+    collected: &Value,
+    texts: &mut BTreeSet<String>,
+) {
+    match (value, collected) {
+        (Value::List(own), Value::List(known)) => {
+            let news = own
+                .iter()
+                .enumerate()
+                .filter(|(index, one)| known.get(*index) != Some(one));
+            let news = Value::List(news.map(|(_, one)| one.clone()).collect());
+            collect_attribute(attribute, &news, texts);
+        }
+        _ if value == collected => {}
+        _ => collect_attribute(attribute, value, texts),
+    }
+}
+
 fn collect_attribute(attribute: &Attribute, value: &Value, texts: &mut BTreeSet<String>) {
     if attribute.is_argument() && enum_members(attribute).is_empty() {
         collect(&attribute.kind, value, texts);
@@ -128,10 +151,14 @@ fn collect_text(text: &str, texts: &mut BTreeSet<String>) {
 
 /// Messages have each run of white space as one space.
 fn add(text: &str, texts: &mut BTreeSet<String>) {
-    let start = String::from_iter(text.chars().take(LONGEST));
-    let text = Vec::from_iter(start.split_whitespace()).join(" ");
+    let end = text
+        .char_indices()
+        .nth(LONGEST)
+        .map_or(text.len(), |(end, _)| end);
+    let mut text = Vec::from_iter(text[..end].split_whitespace()).join(" ");
     if text.len() >= SHORTEST && !MASK.contains(&text) && text != "value" {
-        texts.insert(text.to_ascii_lowercase());
+        text.make_ascii_lowercase();
+        texts.insert(text);
     }
 }
 
@@ -190,6 +217,25 @@ mod tests {
             let message = hidden(text, &format!("north: '{echo}' is invalid"));
             assert_eq!(message, "north: '(value of `text`)' is invalid");
         }
+    }
+
+    #[test]
+    fn the_elements_of_every_version_of_a_list_are_hidden() {
+        static LISTED: [Attribute; 1] =
+            [crate::declaration::list("tags", &Kind::String).optional()];
+        let tags = |all: &[&str]| {
+            Value::object([(
+                "tags",
+                Value::List(all.iter().map(|&one| one.into()).collect()),
+            )])
+        };
+        let versions = [
+            &tags(&["north", "east"]),
+            &tags(&["north", "west", "south"]),
+        ];
+        let message =
+            Configured::of(&LISTED, &versions, &[]).hide("north east west south", |_| true);
+        assert_eq!(message, ["(value of `tags`)"; 4].join(" "));
     }
 
     #[test]
