@@ -33,7 +33,7 @@ const COMMANDS: [(&str, &str); 14] = [
     ("test TYPE", r#""$GEN" test $TYPE $SPEC | grep ' passed, '"#),
     ("review", r#""$GEN" review $SPEC"#),
     ("coverage", r#""$GEN" coverage $SPEC"#),
-    ("init", r#""$GEN" init --print $SPEC"#),
+    ("init", r#""$GEN" init --print --name bench $SPEC"#),
     ("diff", r#""$GEN" diff "$LOCK" $SPEC"#),
     ("provider", r#""$GEN" provider --sdk 0.1 --out crate $SPEC"#),
     ("install", r#""$GEN" install --mirror plugins $SPEC"#),

@@ -10,12 +10,12 @@ mod style;
 
 pub use style::{catch_all, invalid_api_key, separator};
 
-use super::api::{Location, MediaType, Method, Operation, Parameter, RequestBody, Response};
+use super::api::{Location, MediaType, Method, Operation, RequestBody, Response};
 use super::document::{security, server};
 use super::{Api, extension, reference};
 use crate::diagnostic::{Code, Diagnostic, Sink, nearest};
 use crate::source::{Position, Tree};
-use openapiv3::{ParameterData, ParameterSchemaOrContent, ReferenceOr, StatusCode};
+use openapiv3::{ReferenceOr, StatusCode};
 use tfsdk_conventions::Template;
 
 const METHODS: [(&str, Method); 5] = [
@@ -223,7 +223,8 @@ fn operation(
     node: &Tree,
     sink: &mut Sink,
 ) -> Result<Operation, Box<Diagnostic>> {
-    let (json, places) = normalise::operation(api, item, position, node, sink);
+    let (json, mut places) = normalise::operation(api, item, position, node, sink);
+    let mut parameters = std::mem::take(&mut places.parameters);
     let fetched = |place: &Position| api.sources.file(place.file).url.clone();
     let read: openapiv3::Operation =
         serde_json::from_value(json).map_err(|error| {
@@ -256,46 +257,6 @@ fn operation(
         });
         media.collect()
     };
-    let mut parameters: Vec<Parameter> = read
-        .parameters
-        .iter()
-        .enumerate()
-        .filter_map(|(index, parameter)| match parameter {
-            ReferenceOr::Item(parameter) => Some((index, parameter)),
-            ReferenceOr::Reference { .. } => None,
-        })
-        .map(|(index, parameter)| {
-            let (location, data): (Location, &ParameterData) = match parameter {
-                openapiv3::Parameter::Path { parameter_data, .. } => {
-                    (Location::Path, parameter_data)
-                }
-                openapiv3::Parameter::Query { parameter_data, .. } => {
-                    (Location::Query, parameter_data)
-                }
-                openapiv3::Parameter::Header { parameter_data, .. } => {
-                    (Location::Header, parameter_data)
-                }
-                openapiv3::Parameter::Cookie { parameter_data, .. } => {
-                    (Location::Cookie, parameter_data)
-                }
-            };
-            Parameter {
-                name: data.name.clone(),
-                location,
-                required: data.required || location == Location::Path,
-                schema: match &data.format {
-                    ParameterSchemaOrContent::Schema(reference) => schema(reference),
-                    ParameterSchemaOrContent::Content(several) => several
-                        .values()
-                        .find_map(|media| media.schema.as_ref().and_then(&schema)),
-                },
-                description: data.description.clone().unwrap_or_default(),
-                position: places.parameters[index].0.clone(),
-                style: places.parameters[index].1,
-                written: places.parameters[index].2,
-            }
-        })
-        .collect();
     let request = match &read.request_body {
         Some(ReferenceOr::Item(body)) => Some(RequestBody {
             required: body.required,

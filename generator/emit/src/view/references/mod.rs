@@ -2,17 +2,19 @@
 //!
 //! `parents` goes by the paths of operations. For other arguments the schema of the referenced object decides, then a
 //! collection of that name beside or above the argument's own. `distant` looks in the rest of the API. `typed` reads
-//! the target from the value of another argument.
+//! the target from the value of another argument. `nouns` has what the paths of possible targets spell.
 
 mod distant;
+mod nouns;
 pub mod parents;
 mod typed;
 
 use crate::model::{Attribute, Fact, Form, Kind, Literal, Presence, Provider, Resource, Validator};
 use crate::naming;
 use crate::view::name::without_prefix;
+use nouns::{collection, possible_targets, spelled_nouns};
 use parents::{Target, converts, shape};
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::OnceLock;
 use tfsdk_conventions::id;
 
@@ -67,19 +69,20 @@ impl Name {
 
 pub struct References<'a> {
     provider: &'a Provider,
-    /// The type names of resources with a key, by the last word of their name.
-    by_noun: BTreeMap<&'a str, Vec<&'a str>>,
+    /// The type names of resources with a key, by the folded nouns that their name or their path spells.
+    by_noun: BTreeMap<String, BTreeSet<&'a str>>,
     /// Only the live test needs it.
     spellings: OnceLock<distant::Spellings>,
 }
 
 impl<'a> References<'a> {
     pub fn new(provider: &'a Provider) -> Self {
-        let mut by_noun: BTreeMap<_, Vec<_>> = BTreeMap::new();
-        for (name, resource) in &provider.resources {
-            if !resource.import.is_empty() && !Fact::Association.is_among(&resource.reasons) {
-                let noun = name.rsplit('_').next().unwrap_or_default();
-                by_noun.entry(noun).or_default().push(name.as_str());
+        let mut by_noun: BTreeMap<_, BTreeSet<_>> = BTreeMap::new();
+        for (name, resource) in possible_targets(provider) {
+            let path = shape(&resource.operations.create);
+            let of_path = (0..path.len()).flat_map(|at| spelled_nouns(&path, at));
+            for noun in of_path.chain([naming::fold(without_prefix(&provider.name, name))]) {
+                by_noun.entry(noun).or_default().insert(name);
             }
         }
         Self {
@@ -215,7 +218,8 @@ impl<'a> References<'a> {
         if without_prefix(&self.provider.name, owner) == noun {
             return None;
         }
-        let all = self.by_noun.get(noun.rsplit('_').next()?)?.iter().copied();
+        let all = self.by_noun.get(&naming::fold(noun))?.iter().copied();
+        let all = all.filter(|name| name.rsplit('_').next() == noun.rsplit('_').next());
         let own = (self
             .provider
             .resources
@@ -375,17 +379,6 @@ fn implied_key(attribute: &Attribute) -> Option<&str> {
 
 pub fn may_refer_when_nested(name: &str, attribute: &Attribute) -> bool {
     name == "id" || name.ends_with("_id") || is_collapsed(attribute)
-}
-
-/// Where the segments of `path` begin that spell `noun`, as `ssh/keys` does `ssh_key`.
-fn collection(path: &[&str], noun: &str) -> Option<usize> {
-    let wanted = naming::fold(noun);
-    let spells = |segments: &[&str]| {
-        !segments.contains(&"{}") && naming::singular(&naming::fold(&segments.concat())) == wanted
-    };
-    (0..path.len())
-        .rev()
-        .find(|at| spells(&path[*at..=*at]) || path.get(*at..at + 2).is_some_and(spells))
 }
 
 fn is_key(kind: &Kind) -> bool {

@@ -1,6 +1,7 @@
 //! Finds the target of a pair such as `owner_type = "store.shelf"` and `owner_id = 1`, in which a value names the type.
 
 use super::References;
+use super::nouns::possible_targets;
 use super::parents::shape;
 use crate::model::{AttributeMap, Kind};
 use crate::naming::{self, fold};
@@ -35,7 +36,7 @@ impl<'a> References<'a> {
         let wanted = noun(rest.rsplit([':', '/', '\\']).next()?);
         let short = |type_name| noun(without_prefix(&self.provider.name, type_name));
         let mut found = Vec::new();
-        for &type_name in self.by_noun.values().flatten() {
+        for type_name in possible_targets(self.provider).map(|(name, _)| name) {
             let path = shape(&self.provider.resources[type_name].operations.create);
             let mut segments = Vec::from_iter(
                 path.into_iter()

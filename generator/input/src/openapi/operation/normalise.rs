@@ -1,10 +1,9 @@
 //! Rewrites an operation of any OpenAPI version as 3.0 JSON for `openapiv3`. Each schema becomes a `$ref` to an index
-//! in [`Places`], so that it is only parsed on demand.
+//! in [`Places`], so that it is only parsed on demand. Parameters, which may be most of a document, skip that detour.
 
 use super::{duplicate, example, style};
 use crate::diagnostic::Sink;
-use crate::model::Style;
-use crate::openapi::{Api, Dialect, Written, reference};
+use crate::openapi::{Api, Dialect, Location, Parameter, reference};
 use crate::source::{Position, Tree};
 use serde_json::{Map, Value, json};
 use std::collections::BTreeMap;
@@ -15,8 +14,7 @@ pub struct Places {
     pub schemas: Vec<Position>,
     /// Examples of bodies, by the numbers of their schemas.
     pub examples: BTreeMap<usize, Position>,
-    /// Each with its serialisation style.
-    pub parameters: Vec<(Position, Option<Style>, Written)>,
+    pub parameters: Vec<Parameter>,
 }
 
 impl Places {
@@ -55,7 +53,6 @@ pub fn operation(
         }
     }
     let mut seen: Vec<(String, String, duplicate::Declared)> = Vec::new();
-    let mut kept = Vec::new();
     let mut body = Value::Null;
     let mut body_at: Option<Position> = None;
     let mut has_body_schema = false;
@@ -107,7 +104,7 @@ pub fn operation(
             "formData" => {
                 form.get_or_insert(written);
             }
-            "path" | "query" | "header" | "cookie" => {
+            _ if let Some(known) = known_location(&location) => {
                 let has_schema = parameter.get("schema").is_some();
                 let media = first_content(parameter).filter(|_| !has_schema);
                 let schema = match &media {
@@ -122,21 +119,22 @@ pub fn operation(
                     sink.push(style::unsupported_media(&place, &name, media, required));
                     continue;
                 }
-                let schema = places.schema(schema);
                 let (style, written) = style::of(api, parameter, &location);
-                places.parameters.push((place, style, written));
                 // A path parameter may be declared as it is written in the template: `path+`.
-                let name = match location.as_str() {
-                    "path" => style::catch_all(&name).0,
+                let name = match known {
+                    Location::Path => style::catch_all(&name).0,
                     _ => &name,
                 };
-                kept.push(json!({
-                    "name": name,
-                    "in": location,
-                    "required": required || location == "path",
-                    "description": text(parameter, "description"),
-                    "schema": schema,
-                }));
+                places.parameters.push(Parameter {
+                    name: name.to_owned(),
+                    location: known,
+                    required: required || known == Location::Path,
+                    schema: Some(schema),
+                    description: text(parameter, "description"),
+                    position: place,
+                    style,
+                    written,
+                });
             }
             "querystring" => sink.push(style::whole_query(&place, &name, required)),
             _ => sink.push(style::invalid_location(&place, &name, &location)),
@@ -162,7 +160,6 @@ pub fn operation(
         body = json!({ "required": true, "content": media(&names, &schema) });
     }
     let mut json = json!({
-        "parameters": kept,
         "responses": responses(api, position, node, &mut places, sink),
         "summary": text(node, "summary"),
         "description": text(node, "description"),
@@ -177,6 +174,16 @@ pub fn operation(
         json["requestBody"] = body;
     }
     (json, places)
+}
+
+fn known_location(name: &str) -> Option<Location> {
+    match name {
+        "path" => Some(Location::Path),
+        "query" => Some(Location::Query),
+        "header" => Some(Location::Header),
+        "cookie" => Some(Location::Cookie),
+        _ => None,
+    }
 }
 
 fn request(

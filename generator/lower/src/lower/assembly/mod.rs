@@ -104,7 +104,7 @@ pub(super) fn add_types(
     let Context { api, mapping, .. } = context;
     let infer = || propose(context, &provider.name);
     let proposed = only.map_or_else(infer, |part| part.proposed.get_or_init(infer).clone());
-    let mut proposals = screened(context, proposed, sink);
+    let mut proposals = with_entries(context, proposed, sink);
     let inferred = locked.keeps_any().then(|| proposals.clone());
     let overruled = locked::operations::restore(context, locked, &mut proposals);
     let mut decided = vec![None; api.operations.len()];
@@ -210,14 +210,18 @@ fn propose(context: Context<'_>, provider: &str) -> Vec<Proposal> {
     real_create::choose(api, &mut proposals);
     pairing::complete(context, provider, &mut proposals);
     second_paths::hold_back(api, &mut proposals);
+    safety::screen(api, &mut proposals);
     proposals
 }
 
-/// Adds the mapping's own resources, and drops the unsafe ones.
-fn screened(context: Context<'_>, mut proposals: Vec<Proposal>, sink: &mut Sink) -> Vec<Proposal> {
+/// Adds the mapping's own resources.
+fn with_entries(
+    context: Context<'_>,
+    mut proposals: Vec<Proposal>,
+    sink: &mut Sink,
+) -> Vec<Proposal> {
     let Context { api, mapping, .. } = context;
     selection::yield_to_entries(api, mapping, &mut proposals);
-    safety::screen(api, &mut proposals);
     let mut proposals = entities::apply(api, proposals, sink);
     opt_in::find_lists(api, mapping, &context.objects.pinned, &mut proposals);
     proposals

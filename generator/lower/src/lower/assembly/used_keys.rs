@@ -5,7 +5,7 @@
 use crate::lower::attribute::presence;
 use crate::lower::decided;
 use crate::lower::overrides::renaming;
-use crate::mapping::keys::{AttributeKey, BlockKey, ResourceKey, SettingsKey};
+use crate::mapping::keys::{AttributeKey, BlockKey, CallKey, ResourceKey, SettingsKey};
 use crate::mapping::{Mapping, ResourceMapping};
 use crate::model::{self, Attribute};
 use crate::source::Pointer;
@@ -30,8 +30,25 @@ pub fn was_used(pointer: &Pointer, entry: &ResourceMapping, resource: &model::Re
                 .find(&renaming::followed(address, entry));
             attribute.is_some_and(|one| one.presence.is_argument() && is_used_by(one, key))
         }
+        [step, key] if key == CallKey::Query.name() => has_query(step, entry, resource),
         _ => false,
     }
+}
+
+/// Whether the request of `step` has each query parameter that the entry gives it.
+fn has_query(step: &str, entry: &ResourceMapping, resource: &model::Resource) -> bool {
+    let operations = &resource.operations;
+    let (stated, call) = match ResourceKey::named(step) {
+        Some(ResourceKey::Create) => (&entry.create, Some(&operations.create)),
+        Some(ResourceKey::Read) => (&entry.read, operations.read.as_ref()),
+        Some(ResourceKey::Update) => (&entry.update, operations.update.as_ref()),
+        Some(ResourceKey::Delete) => (&entry.delete, operations.delete.as_ref()),
+        _ => return false,
+    };
+    stated.as_ref().zip(call).is_some_and(|(stated, call)| {
+        let mut names = stated.query.keys();
+        !stated.query.is_empty() && names.all(|name| call.query.contains_key(name))
+    })
 }
 
 /// Whether the argument has recorded the key, and that key always takes effect on such an argument.
