@@ -172,19 +172,33 @@ impl<'a> Review<'a> {
     }
 
     pub fn sheets(&self, subjects: &[Subject], detail: Detail) -> Vec<Sheet> {
+        let named = BTreeSet::from_iter(subjects);
+        let is_named = |name: &str| {
+            let modes = ["", "data.", "action.", "ephemeral."].into_iter();
+            let mut types = modes.map(|mode| Subject::Resource(format!("{mode}{name}")));
+            let candidate = Subject::Candidate(self.analysis.short(name).to_owned());
+            types.any(|one| named.contains(&one)) || named.contains(&candidate)
+        };
         let findings = match subjects.contains(&Subject::Provider) {
-            true => Findings::new(self.analysis),
-            false => Findings::of_some(self.analysis, &|name| {
-                let short = self.analysis.short(name).to_owned();
-                let is_named =
-                    |mode: &str| subjects.contains(&Subject::Resource(format!("{mode}{name}")));
-                ["", "data.", "action.", "ephemeral."]
-                    .into_iter()
-                    .any(is_named)
-                    || subjects.contains(&Subject::Candidate(short))
+            true => Findings::detailing(self.analysis, &|name| {
+                is_named(name) || self.may_be_asked_with_provider(name)
             }),
+            false => Findings::of_some(self.analysis, &is_named),
         };
         self.sheets_with(subjects, &findings, detail)
+    }
+
+    /// The provider's sheet only counts the questions of a resource or a candidate, but a changed sheet follows it.
+    fn may_be_asked_with_provider(&self, type_name: &str) -> bool {
+        !self.has_own_sheet(type_name) || self.record.has_accepted(self.analysis.short(type_name))
+    }
+
+    fn has_own_sheet(&self, type_name: &str) -> bool {
+        let model = &self.analysis.model;
+        model.resources.contains_key(type_name)
+            || model
+                .candidates
+                .contains_key(self.analysis.short(type_name))
     }
 
     /// `findings` must cover the subjects.
@@ -381,13 +395,7 @@ impl<'a> Review<'a> {
 
         let mut questions = crate::findings::of_provider(self.analysis);
         questions.extend(findings.entries());
-        questions.retain(|question| {
-            let is_elsewhere = |name: &String| {
-                model.resources.contains_key(name)
-                    || model.candidates.contains_key(self.analysis.short(name))
-            };
-            !question.resources.iter().any(is_elsewhere)
-        });
+        questions.retain(|one| !one.resources.iter().any(|name| self.has_own_sheet(name)));
         let sheet = Sheet {
             state: Some(state),
             changes,

@@ -161,7 +161,7 @@ fn init(arguments: &Arguments) -> Result<u8, Problem> {
     let Some((analysis, sink)) = trial.analyse_until_valid(&mut draft)? else {
         return Ok(WRONG);
     };
-    let findings = Findings::new(&analysis);
+    let findings = Findings::detailing(&analysis, &|_| input.format == Format::Json);
     if input.verbose {
         draft.add_advice(&analysis);
     }

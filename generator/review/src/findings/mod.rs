@@ -183,7 +183,7 @@ fn unmatched(analysis: &Analysis, of_types: &[Question]) -> Vec<String> {
 }
 
 /// A question without a place of its own gets that of the create.
-fn locate(analysis: &Analysis, all: &mut [Question]) {
+fn locate(analysis: &Analysis, mut all: Vec<&mut Question>) {
     for question in all.iter_mut().filter(|one| one.position.is_none()) {
         let resource = analysis.model.resources.get(&question.type_name);
         let create = resource.and_then(|one| analysis.documented(&one.operations.create));
@@ -222,25 +222,35 @@ fn locate(analysis: &Analysis, all: &mut [Question]) {
 impl Findings {
     /// Those of all types and candidates.
     pub fn new(analysis: &Analysis) -> Self {
+        Self::detailing(analysis, &|_| true)
+    }
+
+    /// The same, with repairs and places only for the types that pass `is_detailed`, since those take time to find.
+    pub fn detailing(analysis: &Analysis, is_detailed: &dyn Fn(&str) -> bool) -> Self {
         let all = of_analysis(analysis, &|_| true);
         Self {
             unmatched: unmatched(analysis, &all),
-            ..Self::with_repairs(analysis, all)
+            ..Self::with_details(analysis, all, is_detailed)
         }
     }
 
     /// Those of some, by type name. That of a candidate is the one that it would have.
     pub fn of_some(analysis: &Analysis, is_wanted: &dyn Fn(&str) -> bool) -> Self {
-        Self::with_repairs(analysis, of_analysis(analysis, is_wanted))
+        Self::with_details(analysis, of_analysis(analysis, is_wanted), &|_| true)
     }
 
-    fn with_repairs(analysis: &Analysis, mut all: Vec<Question>) -> Self {
+    fn with_details(
+        analysis: &Analysis,
+        mut all: Vec<Question>,
+        is_detailed: &dyn Fn(&str) -> bool,
+    ) -> Self {
         let is_open = |one: &Question| !one.is_answered(&analysis.mapping);
         repairs::verify(analysis, &mut all, &|one| {
-            is_open(one) && (is_asked(one) || one.is_finding)
+            is_open(one) && (is_asked(one) || one.is_finding) && is_detailed(&one.type_name)
         });
         all.retain(is_open);
-        locate(analysis, &mut all);
+        let detailed = all.iter_mut().filter(|one| is_detailed(&one.type_name));
+        locate(analysis, detailed.collect());
         all.sort_by_key(|one| one.topic);
         Self {
             all,

@@ -34,7 +34,7 @@ fn of_model(api: &Api, mapping: &Mapping, model: &Provider) -> Vec<Question> {
 pub fn entries(analysis: &Analysis) -> Vec<Entry> {
     let mut open = questions(analysis);
     open.retain(|question| !question.is_answered(&analysis.mapping));
-    super::locate(analysis, &mut open);
+    super::locate(analysis, open.iter_mut().collect());
     open.iter().map(entry).collect()
 }
 
