@@ -158,6 +158,9 @@ pub struct Row {
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub fine_print: Vec<String>,
     pub quotes: Vec<Quote>,
+    /// The title, the details or the end of the text that a brief sheet leaves out: they are usual, or another row has them.
+    #[serde(skip)]
+    pub unsaid: Vec<String>,
     #[serde(skip)]
     pub tracking: Tracking,
     /// A digest of what the document's schemas specify here; empty for nothing.
@@ -183,6 +186,7 @@ impl Row {
             details: Vec::new(),
             fine_print: Vec::new(),
             quotes: Vec::new(),
+            unsaid: Vec::new(),
             tracking: Tracking::Untracked,
             schema: String::new(),
             weight: Weight::Line,
@@ -220,6 +224,25 @@ impl Row {
     pub fn add_fine_print(&mut self, details: impl IntoIterator<Item = String>) {
         let details = details.into_iter().map(|detail| one_line(&detail));
         self.fine_print.extend(details);
+    }
+
+    /// Keeps `part` out of a brief sheet, if the row has it.
+    pub fn leave_unsaid(&mut self, part: &str) {
+        self.unsaid.push(one_line(part));
+    }
+
+    pub fn says(&self, part: &str, detail: Detail) -> bool {
+        let is_unsaid = detail == Detail::Brief && self.unsaid.iter().any(|one| one == part);
+        !part.is_empty() && !is_unsaid
+    }
+
+    /// The text, without an explanation after its colon that is left unsaid.
+    pub fn said_text(&self, detail: Detail) -> &str {
+        match self.text.rsplit_once(": ") {
+            Some((start, end)) if !self.says(end, detail) => start,
+            _ if self.says(&self.text, detail) => &self.text,
+            _ => "",
+        }
     }
 
     /// Adds the sentences that the row does not have yet.
@@ -284,7 +307,12 @@ impl Row {
         let parts = std::iter::once(&self.text)
             .chain(&self.details)
             .chain(fine_print);
-        Vec::from_iter(parts.map(String::as_str).filter(|part| !part.is_empty())).join("; ")
+        Vec::from_iter(
+            parts
+                .map(String::as_str)
+                .filter(|part| self.says(part, detail)),
+        )
+        .join("; ")
     }
 }
 

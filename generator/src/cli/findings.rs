@@ -15,6 +15,18 @@ pub fn section(entries: &[Entry], is_verbose: bool) -> String {
     format!("\n{}\n{lines}", title(entries))
 }
 
+/// One line for each question, whose answers its sheet has.
+pub fn headlines(entries: &[Entry]) -> String {
+    if entries.is_empty() {
+        return String::new();
+    }
+    let shown = entries.iter().take(SHOWN).map(Entry::headline);
+    let lines = shown.chain(more(entries, SHOWN));
+    let lines = String::from_iter(lines.map(|line| format!("  {line}\n")));
+    let title = title(entries);
+    format!("\n{title}; `gen review NAME` has the answers\n{lines}")
+}
+
 /// Text from the document appears only in an indented block, so it is never markup.
 pub fn markdown(entries: &[Entry], is_verbose: bool) -> String {
     if entries.is_empty() {
@@ -34,12 +46,11 @@ fn title(entries: &[Entry]) -> String {
 
 fn lines(entries: &[Entry], is_verbose: bool) -> Vec<String> {
     let most = if is_verbose { usize::MAX } else { SHOWN };
-    let mut lines = Vec::from_iter(entries.iter().take(most).flat_map(Entry::text));
-    if entries.len() > most {
-        lines.push(format!(
-            "and {} more: `--verbose` lists all",
-            entries.len() - most
-        ));
-    }
-    lines
+    let shown = entries.iter().take(most).flat_map(Entry::text);
+    shown.chain(more(entries, most)).collect()
+}
+
+fn more(entries: &[Entry], shown: usize) -> Option<String> {
+    let hidden = entries.len().saturating_sub(shown);
+    (hidden > 0).then(|| format!("and {hidden} more: `--verbose` lists all"))
 }

@@ -181,10 +181,14 @@ pub fn run(arguments: &Arguments) -> u8 {
         reports.retain(|name, _| !unrun.contains(&name.as_str()));
         report::out(&text::table(&reports, &questions));
         report::out(&text::unverified(&never_read));
-        report::out(&text::statements(&reports));
+        report::out(&text::statements(&reports, input.verbose));
         report::out(&text::untested(&reports));
         report::out(&text::details(&reports, &causes, input.verbose));
-        report::out(&findings::section(&findings.entries(), input.verbose));
+        // A repair may end a failure.
+        report::out(&match input.verbose || failed > 0 {
+            true => findings::section(&findings.entries(), input.verbose),
+            false => findings::headlines(&findings.entries()),
+        });
         report::out(&examples.text());
         if passed > 0 {
             report::out(text::LIMIT_OF_A_PASS);

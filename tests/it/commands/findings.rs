@@ -66,7 +66,7 @@ fn each_command_shows_a_finding() {
         "coverage",
         "coverage --format markdown",
         "explain kiln",
-        "test",
+        "test --verbose",
     ] {
         assert_has(&project.text(command), &["state.unawaited", WAIT, "REASON"]);
     }
@@ -76,7 +76,11 @@ fn each_command_shows_a_finding() {
     );
     assert_has(
         &project.text("test"),
-        &["1 question: state.unawaited", "1 passed with questions"],
+        &[
+            "1 question: state.unawaited",
+            "Should apply wait for it? [state.unawaited]\n",
+            "1 passed with questions",
+        ],
     );
     assert_has(
         &project.text("provider --out out --sdk 1"),
@@ -132,7 +136,7 @@ fn text_of_the_document_stays_text_in_a_question_and_a_remark() {
         "coverage",
         "coverage --format markdown",
         "explain kiln",
-        "test",
+        "test --verbose",
     ] {
         let text = project.text(command);
         assert_has(&text, &["state.unawaited", "headline"]);

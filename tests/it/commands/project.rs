@@ -70,6 +70,7 @@ fn a_command_in_a_subfolder_prints_what_it_prints_with_the_document() {
             &["using `../../openapi.yaml`, `../../mapping.yaml`"],
         );
     }
+    assert_eq!(run(&project, "", "review tray", 0).err, "");
     run(&project, "infra", "review --accept tray", 0);
     project.text("review --check tray");
 }

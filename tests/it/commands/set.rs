@@ -178,9 +178,9 @@ fn a_line_shows_the_requests_that_it_changes() {
     let project = Project::new(&OVENS.replace("heat: {type: integer}\n", "heat: {type: string}\n"));
     project.write("mapping.yaml", MAPPING);
     let line = "resources: {oven: {attributes: {heat: {clear: send_empty}}}}";
-    let removal = r#"removal of all optional arguments
-    - PUT /ovens/ID {"name":"NAME"}
-    + PUT /ovens/ID {"heat":"","name":"NAME"}"#;
+    let removal = r#"removal of all optional arguments: PUT /ovens/ID
+    - {"name":"NAME"}
+    + {"heat":"","name":"NAME"}"#;
     let printed = set(&project, &[line], 0).out;
     assert_has(&printed, &[removal]);
     assert!(!printed.contains("POST /ovens"), "{printed}");
@@ -192,7 +192,7 @@ fn a_line_shows_the_requests_that_it_changes() {
 
     let line = r#"resources: {oven: {to: {jq: '.fuel = "gas"'}}}"#;
     let printed = set(&project, &[line], 0).out;
-    assert_has(&printed, &["+ POST /ovens {", r#""fuel":"gas""#]);
+    assert_has(&printed, &["create: POST /ovens\n", r#""fuel":"gas""#]);
     assert!(!printed.contains("(default)"), "{printed}");
 }
 
@@ -201,13 +201,97 @@ fn a_changed_request_shows_only_the_headers_that_differ() {
     let project = Project::new(&OVENS.replace("application/json", "application/ld+json"));
     project.write("mapping.yaml", MAPPING);
     let line = "resources: {oven: {attributes: {heat: {computed: true}}}}";
-    assert_has(
-        &set(&project, &[line], 0).out,
-        &[r#"+ POST /ovens {"name":"NAME"}"#],
-    );
+    assert_has(&set(&project, &[line], 0).out, &[r#"+ {"name":"NAME"}"#]);
     let line = "resources: {oven: {create: {headers: {x-mode: slow}}}}";
+    assert_has(&set(&project, &[line], 0).out, &["+ [x-mode: slow] {"]);
+}
+
+#[test]
+fn resources_that_change_alike_are_shown_once() {
+    let (_, paths) = OVENS.split_once("paths:\n").expect("paths");
+    let (paths, _) = paths.split_once("components:").expect("components");
+    let kilns = paths.replace("/ovens", "/kilns") + "components:";
+    let project = Project::new(&OVENS.replace("components:", &kilns));
+    let printed = set(
+        &project,
+        &[r#"rules: [{match: "*:heat", ignore: true}]"#],
+        0,
+    )
+    .out;
+    assert_has(&printed, &["== kiln, oven\nattribute heat: removed\n\n"]);
+}
+
+#[test]
+fn sample_requests_state_their_common_headers_and_usual_sources_once() {
+    let project = Project::new(&OVENS.replace("application/json", "application/ld+json"));
+    let printed = project.text("explain oven --requests");
+    assert_eq!(printed.matches("content-type").count(), 1, "{printed}");
     assert_has(
-        &set(&project, &[line], 0).out,
-        &["+ POST /ovens [x-mode: slow] {"],
+        &printed,
+        &[
+            "each body has content-type: application/ld+json",
+            "Each attribute is read from the property of its name.",
+        ],
     );
+    set(
+        &project,
+        &["resources: {oven: {attributes: {heat: {read: never}}}}"],
+        0,
+    );
+    assert_has(
+        &project.text("explain oven --requests"),
+        &["except:\n  heat  no response"],
+    );
+}
+
+#[test]
+fn a_line_is_taken_back_with_its_reason() {
+    let project = ovens();
+    let own = "version: 7\nrules:\n  - {match: \"*:name\", sensitive: true}  # mine\nresources:\n  oven:\n    at: /ovens\n";
+    project.write("mapping.yaml", own);
+    for line in [
+        FOLLOW_UP,
+        "resources: {oven: {attributes: {name: {replace: true}}}}",
+        r#"rules: [{match: "oven:name", sensitive: false}]"#,
+        r#"ignore: ["POST /ovens/{id}/warm"]"#,
+    ] {
+        set(&project, &[line, "--because", "a mistake"], 0);
+        assert_ne!(project.read("mapping.yaml"), own);
+        let printed = set(&project, &["--remove", line], 0).out;
+        assert_has(&printed, &["mapping.yaml has changed:\n"]);
+        assert_eq!(project.read("mapping.yaml"), own, "{line}");
+    }
+}
+
+#[test]
+fn a_removal_takes_only_what_its_line_states() {
+    let project = ovens();
+    let entry =
+        |settings: &str| format!("resources: {{oven: {{attributes: {{name: {settings}}}}}}}");
+    set(&project, &[&entry("{replace: true, sensitive: true}")], 0);
+    let both = project.read("mapping.yaml");
+    let refused = set(&project, &["--remove", &entry("{replace: false}")], 1);
+    assert_has(&refused.err, &["`mapping.yaml` does not have"]);
+    assert_eq!(project.read("mapping.yaml"), both);
+
+    let printed = set(&project, &["--remove", &entry("{replace: null}")], 0).out;
+    assert_has(&printed, &["attribute name\n  - …; forces replacement\n"]);
+    let rest = project.read("mapping.yaml");
+    assert!(
+        rest.contains("sensitive: true") && !rest.contains("replace"),
+        "{rest}"
+    );
+}
+
+#[test]
+fn a_removal_leaves_a_shared_value_to_its_other_users() {
+    let project = ovens();
+    let mapping = "version: 7\nresources:\n  oven:\n    attributes:\n      name: &hidden {sensitive: true, replace: true}\n      heat: *hidden\n";
+    project.write("mapping.yaml", mapping);
+    for name in ["name", "heat"] {
+        let line = format!("resources: {{oven: {{attributes: {{{name}: {{sensitive: true}}}}}}}}");
+        let refused = set(&project, &["--remove", &line], 1);
+        assert_has(&refused.err, &["cannot be removed"]);
+        assert_eq!(project.read("mapping.yaml"), mapping);
+    }
 }

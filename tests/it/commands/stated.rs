@@ -104,9 +104,13 @@ fn only_a_pass_that_rests_on_the_mapping_says_so() {
         &mill(FROM).text("test"),
         &[
             "assumes the mapping is right",
-            "from: responses have `sails` at `/rigging/count`",
+            "  acme_mill: from, operations\n",
             "1 passed, 0 failed, 0 skipped",
         ],
+    );
+    assert_has(
+        &mill(FROM).text("test --verbose"),
+        &["from: responses have `sails` at `/rigging/count`"],
     );
     let plain = report("attributes: {name: {description: Its name.}}");
     assert_eq!(plain["steps"]["destroy"], "passed");

@@ -63,6 +63,44 @@ fn merge(keys: &[String], old: &Tree, new: &Tree, edits: &mut Vec<Edit>) {
     }
 }
 
+/// The keys of the values in `file` that `line` states, for [`super::remove`] in this order. A null in the line stands for
+/// any value, and an object or a list that would become empty stands for its members.
+pub fn stated_places(file: &Tree, line: &Tree) -> Vec<Vec<String>> {
+    places_in_members(&[], file, line)
+}
+
+fn places_in_members(keys: &[String], old: &Tree, line: &Tree) -> Vec<Vec<String>> {
+    let members = line.members().iter();
+    let known = members.filter_map(|(key, stated)| Some((key, old.get(key)?, stated)));
+    known
+        .flat_map(|(key, old, stated)| places(&below(keys, key), old, stated))
+        .collect()
+}
+
+fn places(keys: &[String], old: &Tree, stated: &Tree) -> Vec<Vec<String>> {
+    let (old, stated) = (expanded(keys, old), expanded(keys, stated));
+    let is_listed = |one: &Tree| stated.elements().iter().any(|own| own.says_the_same(one));
+    let (inner, count) = match &old {
+        _ if stated == Tree::Null || old.says_the_same(&stated) => return vec![keys.to_vec()],
+        Tree::Array(elements) if is_collection(keys) => {
+            let indexes = (0..elements.len()).rev();
+            let listed = indexes.filter(|index| is_listed(&elements[*index]));
+            let inner = listed.map(|index| below(keys, &index.to_string()));
+            (inner.collect(), elements.len())
+        }
+        single if is_collection(keys) && is_listed(single) => return vec![keys.to_vec()],
+        Tree::Object(members) if is_merged(keys, &old, &stated) => {
+            (places_in_members(keys, &old, &stated), members.len())
+        }
+        _ => return Vec::new(),
+    };
+    let whole_members = inner.iter().filter(|place| place.len() == keys.len() + 1);
+    match count > 0 && whole_members.count() == count {
+        true => vec![keys.to_vec()],
+        false => inner,
+    }
+}
+
 fn edit(keys: &[String], value: Tree) -> Edit {
     Edit {
         keys: keys.to_vec(),

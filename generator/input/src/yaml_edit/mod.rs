@@ -2,7 +2,7 @@
 //!
 //! | Question | Modules |
 //! | --- | --- |
-//! | Which [`Edit`]s does a line such as `resources: {pet: {skip: [update]}}` need? | `merge` |
+//! | Which [`Edit`]s does a line such as `resources: {pet: {skip: [update]}}` need, and where does a file have it? | `merge` |
 //! | Which does a file need that someone else has changed meanwhile? | `rebase` |
 //! | Where is each value in the text? | `layout` |
 //! | How is one edit made, in the style that surrounds it? | `text`, `anchors`, `removal` |
@@ -20,7 +20,7 @@ mod tests;
 mod text;
 
 pub use flow::{flow, ordered, suggested};
-pub use merge::{edits, parse_line};
+pub use merge::{edits, parse_line, stated_places};
 pub use rebase::rebase;
 
 use crate::mapping::keys::Trait;

@@ -1,6 +1,6 @@
 //! The row of the responses after which a refresh removes the object from the state.
 
-use crate::row::{Label, Row};
+use crate::row::{Label, Row, Weight};
 use crate::spelling::{word, words};
 use gen_model::model::{Operation, Resource, SoftDelete};
 use serde_json::{Value as Json, json};
@@ -30,6 +30,9 @@ pub fn row(resource: &Resource) -> Option<Row> {
                 own.join(" or ")
             )]);
         }
+    }
+    if read.gone.is_empty() && row.details.is_empty() {
+        row.weight = Weight::Minor;
     }
     Some(row)
 }

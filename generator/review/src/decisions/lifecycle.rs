@@ -14,12 +14,9 @@ use tfsdk_conventions::Safeguard;
 pub fn rows(managed: Managed<'_>) -> Vec<Decided<'_>> {
     let resource = managed.resource;
     let operations = &resource.operations;
-    let mut rows = vec![
-        create(managed),
-        read(managed),
-        update(managed),
-        destroy(managed),
-    ];
+    let mut update = update(managed);
+    update.row.leave_unsaid(super::writes::READS);
+    let mut rows = vec![create(managed), read(managed), update, destroy(managed)];
     rows.extend(
         operations
             .then

@@ -9,6 +9,8 @@ use serde_json::{Value as Json, json};
 use tfsdk_conventions::Template;
 use tfsdk_conventions::{fold, placeholder, secret};
 
+const ALL: &str = "all arguments";
+
 /// `extra` has further decisions that the row states.
 pub fn row<'a>(label: Label, subject: &str, call: &'a Operation, extra: Json) -> Decided<'a> {
     let mut row = Row::new(
@@ -21,6 +23,12 @@ pub fn row<'a>(label: Label, subject: &str, call: &'a Operation, extra: Json) ->
     .with_details(body(label, call))
     .with_details(response(call))
     .with_details(transport(call));
+    if label == Label::Create {
+        row.leave_unsaid(&format!("sends {ALL}"));
+    }
+    for detail in json_dialect(call) {
+        row.leave_unsaid(&detail);
+    }
     let filled = filled_path(call);
     if filled != call.path {
         row.add_fine_print([format!(
@@ -30,6 +38,23 @@ pub fn row<'a>(label: Label, subject: &str, call: &'a Operation, extra: Json) ->
     }
     let about = About::Request(call);
     Decided { row, about }
+}
+
+/// The details that only name a dialect of JSON, such as `application/ld+json`. That of a patch decides what a body means.
+fn json_dialect(call: &Operation) -> Vec<String> {
+    let is_dialect = |name: &str| name.ends_with("json") && !name.contains("patch");
+    let accepted = call.headers.iter().filter(|(name, value)| {
+        name.eq_ignore_ascii_case("accept")
+            && matches!(value, Argument::Constant(one) if is_dialect(one))
+    });
+    let mut details =
+        Vec::from_iter(accepted.map(|(name, value)| format!("header {}", pair(name, value))));
+    details.extend(is_dialect(&call.media_type).then(|| encoding(call)));
+    details
+}
+
+fn encoding(call: &Operation) -> String {
+    format!("encoded as {}", word(&call.media_type))
 }
 
 /// The same for a request of `then`.
@@ -145,11 +170,11 @@ fn body(label: Label, call: &Operation) -> Vec<String> {
         _ if !has_body(call) => return Vec::new(),
         // To a create, every argument is new.
         (_, Body::ByMethod | Body::Changed | Body::Echo) if label == Label::Create => {
-            "all arguments".to_owned()
+            ALL.to_owned()
         }
         (_, Body::ByMethod) if call.method == Method::Patch => "the changed arguments".to_owned(),
         (_, Body::Changed) => "the changed arguments".to_owned(),
-        (_, Body::ByMethod | Body::Full) => "all arguments".to_owned(),
+        (_, Body::ByMethod | Body::Full) => ALL.to_owned(),
         (_, Body::JsonPatch) => "the changes as a JSON Patch".to_owned(),
         (_, Body::Echo) => "the object as it was read, with the changes".to_owned(),
         (_, Body::Only(names)) => words(names),
@@ -162,7 +187,7 @@ fn body(label: Label, call: &Operation) -> Vec<String> {
     }];
     details.extend(placeholders(label, call));
     if !call.media_type.is_empty() {
-        details.push(format!("encoded as {}", word(&call.media_type)));
+        details.push(encoding(call));
     }
     if !call.always.is_empty() && call.sends_object() {
         details.push(format!("always includes {}", words(&call.always)));

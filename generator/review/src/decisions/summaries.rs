@@ -10,6 +10,7 @@ use gen_model::model::{Attribute, Kind, OnDestroy, Returned};
 const MOST_NAMES: usize = 20;
 /// Most optional arguments are cleared, so their list is kept short.
 const MOST_CLEARED: usize = 8;
+const USUAL_REPLACEMENT: &str = "the object is destroyed and created again";
 
 pub fn rows<'a>(managed: Managed<'a>, attributes: &[Decided<'a>]) -> Vec<Decided<'a>> {
     let rows = [
@@ -54,7 +55,7 @@ fn replacing(managed: Managed<'_>, attributes: &[Decided<'_>]) -> Option<Row> {
         }
     }
     let effect = match managed.resource.on_destroy {
-        _ if managed.sends_delete() => "the object is destroyed and created again",
+        _ if managed.sends_delete() => USUAL_REPLACEMENT,
         OnDestroy::Forget => "the old object stays on the server",
         OnDestroy::Reset(_) => "the object is reset and created again",
         OnDestroy::Delete | OnDestroy::Error => {
@@ -74,7 +75,9 @@ fn replacing(managed: Managed<'_>, attributes: &[Decided<'_>]) -> Option<Row> {
         }
     }
     let (text, details) = statements.split_first()?;
-    Some(Row::new(Label::Replace, "", text).with_details(details.iter().cloned()))
+    let mut row = Row::new(Label::Replace, "", text).with_details(details.iter().cloned());
+    row.leave_unsaid(USUAL_REPLACEMENT);
+    Some(row)
 }
 
 fn clearing(managed: Managed<'_>, attributes: &[Decided<'_>]) -> Option<Row> {
@@ -94,7 +97,10 @@ fn clearing(managed: Managed<'_>, attributes: &[Decided<'_>]) -> Option<Row> {
     let mut statements = unsetting
         .into_iter()
         .chain(removed_keys(managed, attributes));
-    Some(Row::new(Label::Clear, "", &statements.next()?).with_details(statements))
+    let mut row = Row::new(Label::Clear, "", &statements.next()?).with_details(statements);
+    // How the keys are cleared is the same in every resource.
+    row.unsaid.clone_from(&row.details);
+    Some(row)
 }
 
 /// A server that merges maps gets nulls, even from a full body. A merge patch has them at once.

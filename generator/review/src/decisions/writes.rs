@@ -6,7 +6,7 @@ use gen_model::model::{
     Presence, Sent, Then,
 };
 
-const READS: &str = "reads the object first";
+pub(super) const READS: &str = "reads the object first";
 const MAY_READ: &str = "may read the object first";
 const CHECKS: &str = "checks for an existing object first";
 const MAY_CHECK: &str = "may check for an existing object first";

@@ -3,7 +3,7 @@
 use super::Document;
 use crate::decisions::{Definition, Managed, Unmanaged, missing_pagination};
 use crate::lexicon::has_phrase;
-use crate::row::{Label, Row};
+use crate::row::{Label, Row, Weight};
 use crate::spelling::{first_words, series, words};
 use gen_input::openapi::Location;
 use gen_model::model::{Attribute, AttributeMap, DataSource, Kind, Lookup, Operation, Presence};
@@ -31,7 +31,17 @@ pub fn rows(document: &Document<'_>, managed: Managed<'_>) -> Vec<Row> {
         surplus.add("", &source.attributes, &resource.attributes);
         details.extend(surplus.details());
         let name = unmanaged.name();
-        rows.push(Row::new(Label::Data, &name, &format!("{name} {finds}")).with_details(details));
+        let mut row = Row::new(Label::Data, &name, &format!("{name} {finds}"));
+        let is_read_by_import_id = source.search.is_none()
+            && matches!(source.lookup, Lookup::One)
+            && source
+                .arguments
+                .keys()
+                .all(|key| resource.import.contains(key));
+        if is_read_by_import_id && details.is_empty() {
+            row.weight = Weight::Minor;
+        }
+        rows.push(row.with_details(details));
     }
     rows
 }

@@ -227,12 +227,9 @@ impl<'a> Document<'a> {
 
     /// What the document says of the object as a whole.
     fn about(&self, managed: Managed<'_>, bodies: &Bodies<'_>) -> Option<Row> {
-        let mut row = Row::new(
-            Label::About,
-            "",
-            "the OpenAPI document describes the object:",
-        )
-        .tracking_evidence();
+        const INTRODUCTION: &str = "the OpenAPI document describes the object:";
+        let mut row = Row::new(Label::About, "", INTRODUCTION).tracking_evidence();
+        row.leave_unsaid(INTRODUCTION);
         let mut texts = Vec::from_iter(bodies.object_descriptions().map(|text| ("", text)));
         let create = self.operation(&managed.resource.operations.create);
         if let Some(create) = create {

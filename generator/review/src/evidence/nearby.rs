@@ -1,7 +1,7 @@
 //! Finds the operations near a resource that it does not use, and the other resources that write there.
 
 use super::bodies::Bodies;
-use super::surroundings::{Neighbour, Surroundings, named_schemas, nouns};
+use super::surroundings::{Neighbour, Surroundings, fixed_segments, named_schemas, nouns};
 use super::{Document, Status, operation};
 use crate::decisions::Managed;
 use crate::fit::body::Body;
@@ -105,12 +105,13 @@ impl Home {
     fn depth(&self, key: &str) -> Option<usize> {
         let depths = self.keys.iter().filter_map(|own| {
             let rest = key.strip_prefix(own.as_str())?;
-            let steps = rest
-                .split(['/', ':', '.'])
-                .filter(|step| !step.is_empty() && *step != "{}");
-            (rest.is_empty() || rest.starts_with(['/', ':', '.'])).then(|| steps.count())
+            (rest.is_empty() || rest.starts_with(['/', ':', '.'])).then(|| fixed_segments(rest))
         });
         depths.min()
+    }
+
+    fn is_above(&self, key: &str) -> bool {
+        !self.keys.contains(key) && self.depth(key).is_some()
     }
 
     /// Whether its name is a step of the path, unless that is a namesake below another parent.
@@ -224,7 +225,7 @@ pub fn rows(document: &Document<'_>, managed: Managed<'_>, bodies: &Bodies<'_>) 
     let mut rows = shared(document, managed, &home, &around);
     rows.extend(possible_tasks(document, managed, neighbours));
     let mut described = 0;
-    for (nearness, _, number) in near {
+    for (nearness, is_unrelated, number) in near {
         let (operation, status) = (
             &document.api.operations[number],
             document.uses[number].status,
@@ -248,7 +249,10 @@ pub fn rows(document: &Document<'_>, managed: Managed<'_>, bodies: &Bodies<'_>) 
             _ if lacks_read => row.tracking = Tracking::Evidence,
             _ => {}
         }
-        if document.uses[number].is_under_ignore {
+        // The sheet of a child describes the operations beside it.
+        let nearest = surroundings.home_of(&neighbours[number].key);
+        let is_of_child = nearest.is_some_and(|key| home.is_above(key));
+        if document.uses[number].is_under_ignore || is_of_child && is_unrelated && !is_read {
             row.weight = Weight::Minor;
         } else if is_read && !lacks_read || described == MOST_DESCRIBED {
             row.weight = Weight::Name;

@@ -27,6 +27,7 @@ pub const EMPTY_WORDS: &str =
     "about allow api call can endpoint make manage operation request response single use you";
 /// A longer summary is quoted like a description.
 const LONGEST_TITLE: usize = 120;
+const NO_WAIT: &str = "does not wait after create";
 
 /// The request's row with its evidence, and then a row for each input that it does not send.
 pub fn rows(
@@ -39,6 +40,7 @@ pub fn rows(
     let operation = document.operation(call);
     if row.label == Label::Create {
         row.add_details(undeclared_wait(managed, operation));
+        row.leave_unsaid(NO_WAIT);
     }
     let Some(operation) = operation else {
         row.add_details(["the document lacks this operation".to_owned()]);
@@ -134,7 +136,7 @@ fn undeclared_wait(managed: Managed<'_>, create: Option<&Operation>) -> Option<S
     let text = if responses.any(|response| response.status.as_str() == "202") {
         "waits only if a 202 response links to a background task"
     } else {
-        "does not wait after create"
+        NO_WAIT
     };
     Some(text.to_owned())
 }
@@ -155,12 +157,10 @@ pub fn describe(operation: &Operation, row: &mut Row, limit: usize, noun: &str) 
     } else {
         row.add_quote(Quote::prose("", &operation.summary, limit));
     }
-    let verbs = match operation.method {
-        Method::Get => "fetch get list read retrieve return show",
-        Method::Post => "create created",
-        Method::Put | Method::Patch => "update updated",
-        Method::Delete => "delete deleted",
-    };
+    let verbs = verbs(operation.method);
+    if only_repeats_row(&row.title, row, operation, noun) {
+        row.leave_unsaid(&operation.summary);
+    }
     // Without a title, even an empty sentence is the best that there is.
     let names = if row.title.is_empty() {
         &[][..]
@@ -172,11 +172,43 @@ pub fn describe(operation: &Operation, row: &mut Row, limit: usize, noun: &str) 
         &operation.id,
         operation.summary.is_empty() && operation.description.is_empty(),
     ) {
-        row.add_details([format!("operationId {}", word(id))]);
+        let detail = format!("operationId {}", word(id));
+        if only_repeats_row(id, row, operation, noun) {
+            row.leave_unsaid(&detail);
+        }
+        row.add_details([detail]);
     }
     if operation.deprecated {
         row.add_details(["deprecated".to_owned()]);
     }
+}
+
+fn verbs(method: Method) -> &'static str {
+    match method {
+        Method::Get => "fetch get list read retrieve return show",
+        Method::Post => "create created",
+        Method::Put | Method::Patch => "update updated",
+        Method::Delete => "delete deleted",
+    }
+}
+
+/// Whether a title or an id has only the path's words and the verb of the row's step. So "Update a pet" matters in the row
+/// `create`, and beside an unused `POST`, which may do anything.
+fn only_repeats_row(text: &str, row: &Row, operation: &Operation, noun: &str) -> bool {
+    let verbs = match (row.label, operation.method) {
+        (Label::Operation, _) => return false,
+        (Label::Create, _) => verbs(Method::Post),
+        (Label::Read | Label::List | Label::Find, _) => verbs(Method::Get),
+        (Label::Update, _) => verbs(Method::Put),
+        (Label::Destroy, _) => verbs(Method::Delete),
+        (_, Method::Post) => "",
+        (_, method) => verbs(method),
+    };
+    // gRPC's ids are such as `PetService_GetPet`.
+    prose::only_repeats(
+        text,
+        &[&operation.path, noun, verbs, EMPTY_WORDS, "service"],
+    )
 }
 
 /// The descriptions of the request body, and of the responses that can be particular to one operation.
@@ -195,7 +227,7 @@ pub fn add_responses(document: &Document<'_>, operation: &Operation, row: &mut R
         "body",
         &description(&operation.position.child("requestBody")),
         BODY_LIMIT,
-        &[EMPTY_WORDS],
+        &[EMPTY_WORDS, verbs(operation.method), &operation.path],
     );
     for status in statuses.unwrap_or_default() {
         if !status.starts_with(['2', '4'])

@@ -1,6 +1,7 @@
 //! What `nearby` compares of each operation, computed and indexed once, so that a resource looks at few of them.
 
 use super::Document;
+use crate::decisions::Managed;
 use crate::fit::body::Body;
 use crate::prose;
 use gen_input::openapi::{Location, Method, Operation};
@@ -20,6 +21,8 @@ pub struct Surroundings {
     by_input: HashMap<String, Vec<usize>>,
     /// The type name of the first data source that calls an operation.
     pub readers: HashMap<usize, String>,
+    /// The keys of the paths of all resources' steps.
+    homes: BTreeSet<String>,
 }
 
 pub struct Neighbour {
@@ -89,7 +92,23 @@ impl Surroundings {
                     .or_insert_with(|| type_name.clone());
             }
         }
+        let steps = Managed::all(document.model).flat_map(|one| one.resource.operations.steps());
+        let numbers = steps.flatten().filter_map(|call| document.number(call));
+        all.homes = numbers
+            .filter(|number| !document.api.operations[*number].path.contains('#'))
+            .map(|number| all.neighbours[number].key.clone())
+            .collect();
         all
+    }
+
+    /// The longest path of a resource at which `key` is, or at most one fixed segment below.
+    pub fn home_of<'k>(&self, key: &'k str) -> Option<&'k str> {
+        let ends = key.rmatch_indices('/').map(|(end, _)| end);
+        let is_close = |end: &usize| fixed_segments(&key[*end..]) <= 1;
+        let starts = std::iter::once(key.len()).chain(ends).take_while(is_close);
+        starts
+            .map(|end| &key[..end])
+            .find(|start| !start.is_empty() && self.homes.contains(*start))
     }
 
     /// The operations that begin with one of the paths or with the noun, have one of the schemas, or take the noun's id.
@@ -121,6 +140,13 @@ impl Surroundings {
             .copied()
             .collect()
     }
+}
+
+pub fn fixed_segments(key: &str) -> usize {
+    let segments = key.split(['/', ':', '.']);
+    segments
+        .filter(|step| !step.is_empty() && *step != "{}")
+        .count()
 }
 
 pub fn nouns(path: &str) -> Vec<Vec<String>> {

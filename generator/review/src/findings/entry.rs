@@ -100,15 +100,16 @@ impl Entry {
                 .iter()
                 .map(|one| ("", format!("result: {}", one.dismissed))),
         );
-        let subject = self
-            .resources
-            .first()
-            .map_or(provider::NAME, String::as_str);
-        let headline = format!("{subject}: {} [{}]", self.message, self.id);
         let rows = rows
             .iter()
             .map(|(label, text)| format!("  {label:<8}  {}", one_line(text)));
-        std::iter::once(one_line(&headline)).chain(rows).collect()
+        std::iter::once(self.headline()).chain(rows).collect()
+    }
+
+    pub fn headline(&self) -> String {
+        let first = self.resources.first();
+        let subject = first.map_or(provider::NAME, String::as_str);
+        one_line(&format!("{subject}: {} [{}]", self.message, self.id))
     }
 }
 

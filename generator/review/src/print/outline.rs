@@ -106,7 +106,7 @@ fn group_lines(rows: &[&Row], detail: Detail) -> Vec<Line> {
                 } else {
                     "  "
                 };
-                lines.push(Line::Own(labelled(row.label, &statement(row))));
+                lines.push(Line::Own(labelled(row.label, &statement(row, detail))));
                 lines.extend(passages(row, indent, detail));
             }
         }
@@ -121,16 +121,16 @@ fn group_lines(rows: &[&Row], detail: Detail) -> Vec<Line> {
     lines
 }
 
-fn statement(row: &Row) -> String {
-    let mut text = row.text.clone();
-    if !row.title.is_empty() {
+fn statement(row: &Row, detail: Detail) -> String {
+    let mut text = row.said_text(detail).to_owned();
+    if row.says(&row.title, detail) {
         text = format!("{text} {}", quoted(&row.title))
             .trim_start()
             .to_owned();
     }
-    for detail in &row.details {
+    for part in row.details.iter().filter(|part| row.says(part, detail)) {
         text += "; ";
-        text += detail;
+        text += part;
     }
     text
 }

@@ -75,12 +75,7 @@ fn introduction(source: &str) -> String {
     }
 }
 
-pub struct Printed {
-    pub text: String,
-    pub has_numbers: bool,
-}
-
-pub fn print(lines: &[Line]) -> Printed {
+pub fn print(lines: &[Line]) -> String {
     let passages = || {
         lines.iter().filter_map(|line| match line {
             Line::Quoted(passage) => Some(passage),
@@ -131,10 +126,7 @@ pub fn print(lines: &[Line]) -> Printed {
         }
         writer.end_line();
     }
-    Printed {
-        text,
-        has_numbers: !numbers.is_empty(),
-    }
+    text
 }
 
 fn counts<T: Eq + std::hash::Hash>(all: impl Iterator<Item = T>) -> HashMap<T, usize> {

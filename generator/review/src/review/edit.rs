@@ -5,12 +5,14 @@ use crate::decisions::{Definition, Managed, Unmanaged};
 use crate::print::GAP;
 use crate::record::{Change, Record};
 use crate::row::{Detail, Label};
+use crate::spelling::first_words;
 use gen_lower::report::Analysis;
 use gen_model::model::Provider;
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 /// The most sheets whose fine print is looked up. A brief report shows fewer.
 const MOST_SHORTENED: usize = 5;
+const MOST_NAMES: usize = 10;
 
 impl Verdict {
     /// The sheets of the types that differ, checked against those before.
@@ -30,7 +32,7 @@ impl Verdict {
                 .flat_map(|one| review.rows(one, Detail::Brief));
             verdict
                 .fine_print
-                .extend(rows.flat_map(|row| row.fine_print));
+                .extend(rows.flat_map(|row| row.fine_print.into_iter().chain(row.unsaid)));
         }
         verdict
     }
@@ -50,12 +52,18 @@ impl Verdict {
                     change.before.is_some() || label(change) != <&str>::from(Label::Then)
                 });
             }
-            dropped += changes.len().saturating_sub(most);
+            let count = changes.len();
+            drop_members_of_new_objects(changes);
             changes.truncate(most);
+            dropped += count - changes.len();
             for change in changes {
                 change.added_sentences.clear();
                 change.removed_sentences.clear();
-                if is_stated(change) {
+                if change.now.is_none() && label(change) == <&str>::from(Label::Attribute) {
+                    // What a removed attribute was no longer matters.
+                    change.before = Some(String::new());
+                    change.fields.clear();
+                } else if is_stated(change) {
                     change.fields.clear();
                     keep_differing_clauses(change, &self.fine_print);
                 }
@@ -63,8 +71,36 @@ impl Verdict {
         }
         self.changes.retain(|_, changes| !changes.is_empty());
         self.changed.retain(|name| self.changes.contains_key(name));
+        self.join_alike();
         dropped
     }
+
+    /// Gives the sheets with the same changes one entry, named `pet, owner`.
+    fn join_alike(&mut self) {
+        let mut groups = BTreeMap::<String, (Vec<String>, Vec<Change>)>::new();
+        for (name, changes) in std::mem::take(&mut self.changes) {
+            let text = serde_json::json!(changes).to_string();
+            groups
+                .entry(text)
+                .or_insert((Vec::new(), changes))
+                .0
+                .push(name);
+        }
+        let groups = groups.into_values();
+        self.changes = groups
+            .map(|(names, changes)| (first_words(names, MOST_NAMES), changes))
+            .collect();
+        self.changed = self.changes.keys().cloned().collect();
+    }
+}
+
+fn drop_members_of_new_objects(changes: &mut Vec<Change>) {
+    let new = changes.iter().filter(|change| change.before.is_none());
+    let new = BTreeSet::from_iter(new.map(|change| change.row.clone()));
+    changes.retain(|change| {
+        let outer = change.row.rsplit_once('.').map(|(outer, _)| outer);
+        !outer.is_some_and(|outer| new.contains(outer))
+    });
 }
 
 /// Makes `…; forces replacement` and `…` of `string, required; forces replacement` and `string, required`.

@@ -1,12 +1,13 @@
 //! `gen explain pet --requests`: what the provider would send for a sample, and where it would look in each response.
 
+mod text;
+
 use crate::declared;
 use crate::diagnostic::harmless;
 use crate::mock_steps::pointer;
 use crate::model::{self, Provider};
 use crate::source::Pointer;
 use serde::Serialize;
-use std::fmt;
 use tfsdk_rest::declaration::{Attribute, Body, Kind, Lookup, Operation, Resource, Told, When};
 use tfsdk_rest::dry_run::{self, Purpose};
 use tfsdk_rest::observe::HttpRequest;
@@ -33,7 +34,23 @@ pub struct Step {
     /// Why the provider cannot build the request.
     pub error: Option<String>,
     /// How the response is read, and what the sample cannot show.
-    notes: Vec<String>,
+    notes: Vec<Note>,
+}
+
+#[derive(Debug, PartialEq, Serialize)]
+#[serde(transparent)]
+struct Note {
+    text: String,
+    /// Whether it holds for most requests, so that only JSON has it.
+    #[serde(skip)]
+    is_usual: bool,
+}
+
+impl From<String> for Note {
+    fn from(text: String) -> Self {
+        let is_usual = false;
+        Self { text, is_usual }
+    }
 }
 
 /// Where an attribute's value comes from.
@@ -146,7 +163,7 @@ impl Walkthrough {
                 let note = format!(
                     "the body is not shown: the sample has a string for each dynamic attribute ({error})"
                 );
-                step.notes.insert(0, note);
+                step.notes.insert(0, note.into());
             }
         }
     }
@@ -182,7 +199,7 @@ impl Walkthrough {
             );
             step.notes = notes(resource, sample.purpose, sample.operation);
             step.notes
-                .extend(switch_note(resource, further, sample.operation));
+                .extend(switch_note(resource, further, sample.operation).map(Note::from));
             if resource.binding.element.is_some() {
                 step.body = None;
             }
@@ -197,7 +214,7 @@ impl Walkthrough {
         }
         if let Some(last) = self.removal.last_mut() {
             let note = "if a read shows that the server has kept a value, another request tries another empty value";
-            last.notes.push(note.to_owned());
+            last.notes.push(note.to_owned().into());
         }
         self.add_sources(resource.attributes, "", &|name| {
             let further = samples.iter().find(
@@ -317,19 +334,24 @@ fn title(purpose: Purpose) -> String {
     .to_owned()
 }
 
-fn notes(resource: &Resource, purpose: Purpose, operation: &Operation) -> Vec<String> {
+fn notes(resource: &Resource, purpose: Purpose, operation: &Operation) -> Vec<Note> {
     let (binding, mut notes) = (resource.binding, Vec::new());
+    let mut add = |text: String, is_usual: bool| notes.push(Note { text, is_usual });
     let is_write = matches!(purpose, Purpose::Create | Purpose::Update | Purpose::Delete);
     match binding.element {
         Some(element) if is_write => {
-            return vec![format!(
-                "the body is the parent as just read, with the change in {}",
-                quoted(element.at)
-            )];
+            return vec![
+                format!(
+                    "the body is the parent as just read, with the change in {}",
+                    quoted(element.at)
+                )
+                .into(),
+            ];
         }
-        _ if operation.body == Body::Echo => {
-            notes.push("this is merged into the object as just read".to_owned())
-        }
+        _ if operation.body == Body::Echo => add(
+            "this is merged into the object as just read".to_owned(),
+            false,
+        ),
         _ => {}
     }
     let among = Vec::from_iter(
@@ -338,21 +360,24 @@ fn notes(resource: &Resource, purpose: Purpose, operation: &Operation) -> Vec<St
             .iter()
             .map(|(property, name)| format!("{} equals the attribute `{name}`", quoted(property))),
     );
-    let place = quoted(operation.unwraps);
+    let (place, is_whole) = (quoted(operation.unwraps), operation.unwraps.is_empty());
     match purpose {
-        _ if !among.is_empty() => notes.push(format!(
-            "the object is the element of {place} whose {}",
-            among.join(" and whose ")
-        )),
-        Purpose::List => notes.push(format!("the list is {place}")),
+        _ if !among.is_empty() => {
+            let conditions = among.join(" and whose ");
+            add(
+                format!("the object is the element of {place} whose {conditions}"),
+                false,
+            )
+        }
+        Purpose::List => add(format!("the list is {place}"), is_whole),
         Purpose::Create | Purpose::Read | Purpose::Update => {
-            notes.push(format!("the object is {place}"))
+            add(format!("the object is {place}"), is_whole)
         }
         _ => {}
     }
     match operation.told {
-        Some(Told::Header(name)) => notes.push(format!("the id is in the header {name}")),
-        Some(Told::Answer(pointer)) => notes.push(format!("the id is {}", quoted(pointer))),
+        Some(Told::Header(name)) => add(format!("the id is in the header {name}"), false),
+        Some(Told::Answer(pointer)) => add(format!("the id is {}", quoted(pointer)), false),
         None => {}
     }
     if purpose == Purpose::Read {
@@ -368,7 +393,8 @@ fn notes(resource: &Resource, purpose: Purpose, operation: &Operation) -> Vec<St
             [] => format!("{} is set", quoted(marker.field)),
             values => format!("{} is {}", quoted(marker.field), values.join(" or ")),
         }));
-        notes.push(format!("it is gone if: {}", gone.join("; ")));
+        let is_usual = operation.gone.is_empty() && binding.soft_delete.is_none();
+        add(format!("it is gone if: {}", gone.join("; ")), is_usual);
     }
     notes
 }
@@ -411,58 +437,5 @@ fn quoted(place: &str) -> String {
     match place {
         "" => "the whole response".to_owned(),
         place => format!("`{}`", dotted(place)),
-    }
-}
-
-impl fmt::Display for Walkthrough {
-    fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let mut lines = vec![format!(
-            "{}: the requests for a sample, in which NAME is the value of `name`",
-            self.subject
-        )];
-        for step in self.steps() {
-            lines.push(format!(
-                "\n{}\n  {} {}",
-                step.step, step.method, step.target
-            ));
-            let is_usual = |(name, value): &&(String, String)| {
-                name == "content-type" && value == "application/json"
-            };
-            lines.extend(
-                step.headers
-                    .iter()
-                    .filter(|one| !is_usual(one))
-                    .map(|(name, value)| format!("  {name}: {value}")),
-            );
-            lines.extend(
-                step.body
-                    .iter()
-                    .flat_map(|body| body.lines())
-                    .map(|line| format!("  {line}")),
-            );
-            lines.extend(
-                step.error
-                    .iter()
-                    .map(|error| format!("  cannot be sent: {error}")),
-            );
-            lines.extend(step.notes.iter().map(|note| format!("  # {note}")));
-        }
-        let width = self.attributes.iter().map(|one| one.name.len()).max();
-        lines.extend(width.map(|_| "\nAttributes are read from:".to_owned()));
-        for source in &self.attributes {
-            let from = match (&source.step, source.path.as_deref()) {
-                (Some(step), Some("")) => format!("{step}: the whole response"),
-                (Some(step), Some(path)) => format!("{step}: {path}"),
-                _ => "no response; it keeps the configured value".to_owned(),
-            };
-            let form = source.r#as.iter().map(|form| format!(", as {form}"));
-            lines.push(format!(
-                "  {:2$}  {from}{}",
-                source.name,
-                String::from_iter(form),
-                width.unwrap_or_default()
-            ));
-        }
-        writeln!(out, "{}", harmless(&lines.join("\n")))
     }
 }

@@ -79,7 +79,11 @@ impl Overview<'_> {
 
     fn contents(&self) -> Vec<String> {
         let unused = Unused::of(self.model);
-        let mut lines = types::resources(self.model, self.is_verbose);
+        // The sheets have shown what each resource can do.
+        let mut lines = match self.is_reviewed && !self.is_verbose {
+            true => vec![types::resource_names(self.model)],
+            false => types::resources(self.model, self.is_verbose),
+        };
         if lines.is_empty() {
             lines = unused.why_no_resource();
         }

@@ -23,6 +23,11 @@ pub fn resources(model: &Provider, is_verbose: bool) -> Vec<String> {
     rows
 }
 
+pub fn resource_names(model: &Provider) -> String {
+    let names = Vec::from_iter(model.resources.keys().map(|name| short(model, name)));
+    format!("Resources: {}", first_of(&names, MOST_ROWS))
+}
+
 /// A missing ability leaves a gap, so that the columns align.
 fn abilities(resource: &Resource) -> String {
     let is_read = resource.operations.read.is_some();

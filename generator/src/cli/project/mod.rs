@@ -254,8 +254,12 @@ fn no_document(input: &InputArguments) -> u8 {
     USAGE
 }
 
+/// A manifest in the current folder leaves no doubt about the inputs.
 fn announce(input: &InputArguments) {
-    if input.project.is_some() {
+    let is_evident = |project: &Project| {
+        project.root.as_os_str().is_empty() && Path::new(manifest::FILE).is_file()
+    };
+    if (input.project.as_ref()).is_some_and(|project| input.verbose || !is_evident(project)) {
         let paths = input
             .spec
             .iter()

@@ -100,12 +100,12 @@ impl Effects {
 
 /// `gen review` has the place, the dismissal and what follows from each answer.
 fn question(entry: &Entry, is_verbose: bool) -> String {
-    let mut lines = entry.text();
-    if !is_verbose {
-        lines.truncate(1);
-        let repairs = entry.repair.iter();
-        lines.extend(repairs.map(|line| format!("  repair  {}", one_line(line))));
-    }
+    let repairs = entry.repair.iter();
+    let repairs = repairs.map(|line| format!("  repair  {}", one_line(line)));
+    let lines = match is_verbose {
+        true => entry.text(),
+        false => std::iter::once(entry.headline()).chain(repairs).collect(),
+    };
     format!("new question: {}\n", lines.join("\n"))
 }
 

@@ -14,6 +14,8 @@ const LONGEST_QUOTE: usize = 200;
 pub struct Lines {
     pub(super) all: Vec<Tree>,
     pub(super) comment: Option<String>,
+    /// Whether the file is to lose what the lines state.
+    pub(super) are_removed: bool,
 }
 
 impl Lines {
@@ -29,7 +31,11 @@ impl Lines {
             }
             all.push(line);
         }
-        Ok(Self { all, comment })
+        Ok(Self {
+            all,
+            comment,
+            are_removed: false,
+        })
     }
 }
 

@@ -225,8 +225,8 @@ impl<'a> MappingEditor<'a> {
         report::diagnostics(&errors(&after.sink), &after.sources, self.input);
         Err(Problem {
             sentence: "the mapping would have errors, so nothing was written".to_owned(),
-            help: "correct the line, or pass several lines that end all errors together. To remove a key, edit \
-                the file by hand"
+            help: "correct the line, or pass several lines that end all errors together; `--remove` takes back \
+                an earlier line"
                 .to_owned(),
         })
     }

@@ -82,12 +82,39 @@ impl File {
         for name in BTreeSet::from_iter(ignored) {
             let keys = vec![RESOURCES.to_owned(), name.to_owned()];
             if let Some(entry) = yaml_edit::read(&self.text).ok()?.at(&Pointer::of(&keys)) {
-                self.text = yaml_edit::remove(&self.text, &keys)?;
-                let (before, now) = (entry.clone(), Tree::Null);
-                self.changes.push(Change { keys, before, now });
+                self.remove(keys, entry)?;
             }
         }
         Some(())
+    }
+
+    /// Removes the values that `line` states.
+    fn take_back(&mut self, line: &Tree) -> Option<()> {
+        let parsed = yaml_edit::read(&self.text).ok()?;
+        for keys in yaml_edit::stated_places(&parsed, line) {
+            let value = parsed.at(&Pointer::of(&keys))?;
+            self.remove(keys, value)?;
+        }
+        Some(())
+    }
+
+    fn remove(&mut self, keys: Vec<String>, value: &Tree) -> Option<()> {
+        self.text = yaml_edit::remove(&self.text, &keys)?;
+        let (before, now) = (value.clone(), Tree::Null);
+        self.changes.push(Change { keys, before, now });
+        Some(())
+    }
+
+    /// What an alias or a merge key brings in belongs to other entries too.
+    fn unremovable(&self) -> Problem {
+        Problem {
+            sentence: format!(
+                "the line cannot be removed from `{}` without changing anything else, so nothing was written",
+                self.path.display()
+            ),
+            help: "if the value comes from an anchor, set the value that this entry needs instead"
+                .to_owned(),
+        }
     }
 
     fn unmergeable(&self) -> Problem {
@@ -109,30 +136,59 @@ impl File {
 pub struct Merged {
     pub main: File,
     included: Vec<File>,
+    is_removal: bool,
 }
 
 impl Merged {
     /// An entry or a section goes into the `included` file that has it, and all else into the file at `path`.
     pub fn new(path: &Path, included: &[PathBuf], lines: &Lines) -> Result<Self, Problem> {
-        let mut main = File::read(path)?;
         let included = included.iter().map(|path| File::read(path));
-        let mut included = included.collect::<Result<Vec<_>, _>>()?;
+        let mut merged = Self {
+            main: File::read(path)?,
+            included: included.collect::<Result<_, _>>()?,
+            is_removal: lines.are_removed,
+        };
+        match lines.are_removed {
+            true => merged.take_back(lines)?,
+            false => merged.add(lines)?,
+        }
+        merged.included.retain(|file| !file.changes.is_empty());
+        Ok(merged)
+    }
+
+    fn add(&mut self, lines: &Lines) -> Result<(), Problem> {
+        let Self { main, included, .. } = self;
         let mut comment = lines.comment.clone().map(Comment::Reason);
         for line in &lines.all {
             let mut rest = line.clone();
-            for file in &mut included {
+            for file in included.iter_mut() {
                 let added = file.add_own(&mut rest, &mut comment);
                 added.ok_or_else(|| file.unmergeable())?;
             }
             let added = main.add(&rest, &mut comment);
             added.ok_or_else(|| main.unmergeable())?;
-            for file in included.iter_mut().chain([&mut main]) {
+            for file in included.iter_mut().chain([&mut *main]) {
                 let removed = file.remove_ignored(line);
                 removed.ok_or_else(|| file.unmergeable())?;
             }
         }
-        included.retain(|file| !file.changes.is_empty());
-        Ok(Self { main, included })
+        Ok(())
+    }
+
+    fn take_back(&mut self, lines: &Lines) -> Result<(), Problem> {
+        for line in &lines.all {
+            let earlier = self.changes().count();
+            for file in self.included.iter_mut().chain([&mut self.main]) {
+                file.take_back(line).ok_or_else(|| file.unremovable())?;
+            }
+            if self.changes().count() == earlier {
+                return Err(Problem {
+                    sentence: one_line(&format!("`{}` does not have `{}`", self.main.name(), flow(line))),
+                    help: "spell the keys and values as the file does, or write `KEY: null` for any value".to_owned(),
+                });
+            }
+        }
+        Ok(())
     }
 
     /// The included files that the lines change.
@@ -193,6 +249,8 @@ impl Merged {
                 String::from_iter(listed.map(|one| format!("  {}\n", one_line(&one.describe()))));
             let name = one_line(&file.name());
             text += &match (is_complete, listed.is_empty()) {
+                _ if self.is_removal && is_written => format!("{name} has changed:\n{listed}"),
+                _ if self.is_removal => format!("{name} would change:\n{listed}"),
                 (true, _) => format!("{name} {verb}:\n{listed}"),
                 (false, true) => format!("{name} {verb} the line\n"),
                 (false, false) => format!("{name} {verb} the line, which changes:\n{listed}"),

@@ -26,6 +26,7 @@ Examples:
   gen set 'resources: {pet: {attributes: {name: {replace: true}}}}'
   gen set 'resources: {pet: {update: {body: echo}}}' --because 'pet.go resets the rest'
   gen set 'ignore: [POST /pets/import]' --dry-run
+  gen set --remove 'resources: {pet: {update: {body: echo}}}'
   gen set --overrides 'rules: [{match: \"pet:tag\", values: [a, b]}]'";
 
 #[derive(Debug, clap::Args)]
@@ -38,6 +39,10 @@ pub struct Arguments {
     /// The reason, which becomes a comment, or takes the place of `REASON` in a dismissal
     #[arg(long = "because", value_name = "TEXT")]
     reason: Option<String>,
+
+    /// Take the lines back; `KEY: null` removes a key whatever its value
+    #[arg(long, conflicts_with = "reason")]
+    remove: bool,
 
     /// Change the test's overrides instead of the mapping [default: the file that `gen test` reads, or a new one beside the mapping]
     #[arg(long, value_name = "FILE", num_args = 0..=1, require_equals = true)]
@@ -57,7 +62,8 @@ pub fn run(arguments: &Arguments) -> u8 {
 
 fn set(arguments: &Arguments) -> Result<u8, Problem> {
     let texts: Result<Vec<_>, _> = arguments.lines.iter().map(|line| text_of(line)).collect();
-    let lines = Lines::parse(&texts?, arguments.reason.as_deref())?;
+    let mut lines = Lines::parse(&texts?, arguments.reason.as_deref())?;
+    lines.are_removed = arguments.remove;
     let (input, writes) = (&arguments.input, !arguments.dry_run);
     match &arguments.overrides {
         Some(named) => overrides::set(input, named.as_deref(), &lines, writes),

@@ -3,9 +3,9 @@
 //!
 //! ```text
 //! requests of acme_pot, for a sample
-//!   removal of all optional arguments
-//!     - PATCH /pots/ID {"note":null}
-//!     + PATCH /pots/ID {"note":""}
+//!   removal of all optional arguments: PATCH /pots/ID
+//!     - {"note":null}
+//!     + {"note":""}
 //! ```
 
 use crate::cli::explain::requests::{Step, Walkthrough};
@@ -37,6 +37,9 @@ struct ChangedStep {
     step: String,
     before: Option<String>,
     after: Option<String>,
+    /// The method and the target, if both requests begin with the same.
+    #[serde(skip)]
+    common: Option<String>,
 }
 
 pub fn between(before: &Provider, after: &Provider) -> Vec<Changed> {
@@ -69,14 +72,25 @@ fn compare(mut old: Vec<&Step>, mut new: Vec<&Step>) -> Vec<ChangedStep> {
             step: step.step.clone(),
             before: earlier.map(|earlier| line(earlier, Some(step))),
             after: Some(line(step, earlier)),
+            common: earlier.and_then(|earlier| common_call(earlier, step)),
         });
     }
     changed.extend(old.into_iter().map(|step| ChangedStep {
         step: step.step.clone(),
         before: Some(line(step, None)),
         after: None,
+        common: None,
     }));
     changed
+}
+
+/// `PUT /pots/ID`, if both requests send a body there.
+fn common_call(one: &Step, other: &Step) -> Option<String> {
+    let [one, other] = [one, other].map(|step| {
+        let call = format!("{} {}", step.method, step.target);
+        step.body.is_some().then_some(call)
+    });
+    one.filter(|one| Some(one) == other.as_ref())
 }
 
 /// All of a request but its body, with the headers that are shown.
@@ -111,6 +125,11 @@ fn line(step: &Step, other: Option<&Step>) -> String {
 
 /// `{"b":2,…}` for `{"a":1,"b":2}` beside `{"a":1}`.
 fn without_common(own: &Json, other: &Json) -> String {
+    if let (Json::Array(own), Json::Array(other)) = (own, other)
+        && let ([own], [other]) = (&own[..], &other[..])
+    {
+        return format!("[{}]", without_common(own, other));
+    }
     let (Some(members), true) = (own.as_object(), other.is_object()) else {
         return own.to_string();
     };
@@ -142,17 +161,21 @@ impl Changed {
             step,
             before,
             after,
+            common,
         } in &self.steps
         {
-            if previous.replace(step) != Some(step) {
-                text += &format!("  {step}\n");
+            let title = match common {
+                Some(call) => format!("{step}: {}", one_line(call)),
+                None => step.clone(),
+            };
+            if previous.as_ref() != Some(&title) {
+                text += &format!("  {title}\n");
             }
+            previous = Some(title);
+            let said = common.as_ref().map_or(0, |call| call.len() + 1);
             for (sign, request) in [('-', before), ('+', after)] {
-                text.extend(
-                    request
-                        .iter()
-                        .map(|one| format!("    {sign} {}\n", shown(one))),
-                );
+                let rest = request.iter().map(|one| shown(&one[said..]));
+                text.extend(rest.map(|rest| format!("    {sign} {rest}\n")));
             }
         }
         text

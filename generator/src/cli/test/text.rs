@@ -4,7 +4,7 @@ use super::causes::{Causes, Explanation};
 use super::{Found, NeverRead, Reports};
 use crate::cli::report;
 use crate::report::one_line;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use tfsdk_acceptance::{Cause, Check, Report, Step, Verdict};
 
 pub const LIMIT_OF_A_PASS: &str = "\nA pass does not prove that the real API behaves as its document says. \
@@ -72,13 +72,16 @@ pub fn unverified(never_read: &NeverRead) -> String {
 }
 
 /// For each resource that has passed, what the mock took from the mapping, and what it could not.
-pub fn statements(reports: &Reports) -> String {
+pub fn statements(reports: &Reports, is_verbose: bool) -> String {
     let (mut followed, mut unfollowed) = (String::new(), String::new());
     for (name, report) in reports {
         if name.contains('.') || report.failure().is_some() || report.outcome.skipped.is_some() {
             continue;
         }
-        followed += &block(name, &report.followed());
+        followed += &match is_verbose {
+            true => block(name, &report.followed()),
+            false => followed_keys(name, report),
+        };
         unfollowed += &block(name, &report.unfollowed());
     }
     let sections = [
@@ -94,6 +97,17 @@ pub fn statements(reports: &Reports) -> String {
     ];
     let shown = sections.iter().filter(|(_, blocks)| !blocks.is_empty());
     String::from_iter(shown.flat_map(|(title, blocks)| ["\n", title, "\n", blocks]))
+}
+
+/// `acme_pet: from, then`. The mapping has what these keys state.
+fn followed_keys(name: &str, report: &Report) -> String {
+    let followed = report.statements.iter();
+    let followed = followed.filter(|one| one.obstacle.is_none());
+    let keys = BTreeSet::from_iter(followed.map(|one| one.key.as_str()));
+    match keys.is_empty() {
+        true => String::new(),
+        false => format!("  {name}: {}\n", one_line(&Vec::from_iter(keys).join(", "))),
+    }
 }
 
 fn block(name: &str, lines: &[String]) -> String {

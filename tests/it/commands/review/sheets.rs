@@ -10,11 +10,11 @@ fn a_sheet_has_each_decision_beside_its_evidence() {
         &sheet,
         &[
             "== acme_depot: not reviewed\n",
-            "update   PUT /depots/{id} \"Edit a depot\"; sends all arguments; reads the object first\n  > Bays that the request omits are removed.\n",
+            "update   PUT /depots/{id} \"Edit a depot\"; sends all arguments\n  > Bays that the request omits are removed.\n",
             "destroy  DELETE /depots/{id} \"Close a depot\"\n  > A closed depot can still be read for 30 days.\n",
             "  not sent: query parameter purge; boolean\n    > Erases the depot at once.\n",
             "request example also has > {\"kind\":\"cold\"}",
-            "deleted  removed from state on 404 or 410\nstatus   the API returns phase (open, shut), which may show",
+            "status   the API returns phase (open, shut), which may show",
             "string in the create, integer in the read",
             "    > In square metres, such as \"200m2\".\n",
             "  gate: string, optional; forces replacement; drift is not detected\n    > x-audited: true\n",
@@ -37,9 +37,7 @@ fn a_sheet_begins_with_its_questions_and_with_what_can_destroy_data() {
     let labels = rows.lines().filter(|line| !line.starts_with(' '));
     let mut labels = Vec::from_iter(labels.filter_map(|line| line.split(' ').next()));
     labels.dedup();
-    let first = [
-        "question", "replace", "destroy", "clear", "deleted", "status",
-    ];
+    let first = ["question", "replace", "destroy", "clear", "status"];
     assert_eq!(labels[..first.len()], first, "{sheet}");
 }
 
@@ -64,6 +62,67 @@ fn a_brief_sheet_quotes_a_passage_once_and_no_empty_description() {
 }
 
 #[test]
+fn only_a_full_sheet_has_what_is_usual() {
+    let project = Project::new(&edited(DEPOTS, "Close a depot", "Deletes the depot."));
+    let [brief, full] = ["review depot", "review depot --full"].map(|words| project.text(words));
+    for usual in [
+        "\"Deletes the depot.\"",
+        "does not wait after create",
+        "reads the object first",
+        "removed from state on 404 or 410",
+        "the object is destroyed and created again",
+        "data.depot finds one object by id",
+        "dismiss  declined:",
+    ] {
+        assert!(
+            full.contains(usual) && !brief.contains(usual),
+            "{usual}\n{brief}\n{full}"
+        );
+    }
+}
+
+#[test]
+fn a_title_that_contradicts_its_step_or_an_unusual_deletion_is_shown() {
+    let project = Project::new(&edited(DEPOTS, "Edit a depot", "Create a depot"));
+    project.write(
+        "mapping.yaml",
+        "version: 7\nresources:\n  depot: {read: {gone: [404, 403]}}\n",
+    );
+    assert_has(
+        &project.text("review depot"),
+        &[
+            "PUT /depots/{id} \"Create a depot\"",
+            "deleted  removed from state on 403 or 404",
+        ],
+    );
+}
+
+#[test]
+fn an_unused_operation_below_a_child_is_on_the_sheet_of_the_child_alone() {
+    let ovens = crate::commands::set::OVENS;
+    let trays = "  /ovens/{oven_id}/trays:
+    parameters: [&outer {name: oven_id, in: path, required: true, schema: {type: string}}]
+    post: {requestBody: *body, responses: {'201': *found}}
+  /ovens/{oven_id}/trays/{id}:
+    parameters: &both [*outer, {name: id, in: path, required: true, schema: {type: string}}]
+    get: {responses: {'200': *found}}
+    delete: {responses: {'204': {description: Done}}}
+  /ovens/{oven_id}/trays/{id}/shake:
+    parameters: *both
+    post: {responses: {'204': {description: Done}}}
+components:";
+    let project = Project::new(&edited(ovens, "components:", trays));
+    project.write(
+        "mapping.yaml",
+        "version: 7\nresources:\n  tray: /ovens/{oven_id}/trays\n",
+    );
+    let shake = "unused   POST /ovens/{oven_id}/trays/{id}/shake";
+    assert_has(&project.text("review tray"), &[shake]);
+    assert_has(&project.text("review oven --full"), &[shake]);
+    assert!(!project.text("review oven").contains(shake));
+}
+
+#[test]
 fn unused_operations_nearby_are_shown_with_their_inputs() {
     let project = Project::new(&edited(
         DEPOTS,
@@ -74,7 +133,7 @@ fn unused_operations_nearby_are_shown_with_their_inputs() {
         "unused   POST /yard/depots/{id}/enlargements \"Change the size\"; its inputs are size\n";
     assert_has(
         &project.text("review depot"),
-        &[row, "replace  changing gate, size forces replacement: "],
+        &[row, "replace  changing gate, size forces replacement\n"],
     );
     assert!(!project.text("review van").contains("enlargements"));
     assert_has(

@@ -142,7 +142,7 @@ fn each_other_type_has_a_sheet() {
         &[
             "== data.acme_door: not reviewed\nread     GET /door; a missing object is an error, or with ignore_not_found = true gives exists = false\n",
             "  combination: string, computed\n    > Opens the workshop.\n",
-            "invoke   POST /kilns/{id}/fire \"Fire a kiln\"",
+            "invoke   POST /kilns/{id}/fire; ",
             "does not wait for the work to finish; may return 202",
             "  cone: integer, optional\n    > Higher is hotter.\n",
             "open     POST /visits",
