@@ -83,8 +83,7 @@ fn write_project(folder: &Path, types: usize) -> Result<()> {
 }
 
 fn print_table(project: &Path, paths: &[PathBuf]) -> Result<()> {
-    let load = format!("python3 -c 'import json; json.load(open(\"{DOCUMENT}\"))'");
-    let unit = seconds(project, &[], &load)?;
+    let unit = json_load(project)?;
     let programs = paths.iter().map(|path| Program::prepare(project, path));
     let programs = programs.collect::<Result<Vec<_>>>()?;
     println!("\n{}: `json.load` takes {unit:.3} s\n", project.display());
@@ -111,6 +110,19 @@ fn print_table(project: &Path, paths: &[PathBuf]) -> Result<()> {
         }
     }
     Ok(())
+}
+
+/// Python measures itself, so that the start of the interpreter, or of a launcher before it, does not count.
+fn json_load(project: &Path) -> Result<f64> {
+    let script = format!(
+        "import json, time, timeit; \
+         print(min(timeit.repeat(lambda: json.load(open('{DOCUMENT}', encoding='utf-8')), 'import gc; gc.enable()', time.process_time, {RUNS}, 1)))"
+    );
+    let mut python = std::process::Command::new("python3");
+    let output = python.args(["-c", &script]).current_dir(project).output();
+    let printed = String::from_utf8(output.context("cannot run python3")?.stdout)?;
+    let seconds = printed.trim().parse();
+    seconds.with_context(|| format!("Python cannot load `{DOCUMENT}` in {}", project.display()))
 }
 
 fn is_selected(name: &str) -> bool {
