@@ -245,6 +245,24 @@ fn sample_requests_state_their_common_headers_and_usual_sources_once() {
 }
 
 #[test]
+fn a_new_name_for_a_path_replaces_its_entry_unless_that_has_settings() {
+    let project = ovens();
+    let line = "resources: {stove: {at: /ovens, lock: kitchen}}";
+    assert_has(
+        &set(&project, &[line], 0).out,
+        &["no longer generated: acme_oven"],
+    );
+    let renamed = project.read("mapping.yaml");
+    assert!(
+        renamed.contains("stove:") && !renamed.contains("oven:"),
+        "{renamed}"
+    );
+    let refused = set(&project, &["resources: {kiln: /ovens}"], 1);
+    assert_has(&refused.err, &["manage the same API object"]);
+    assert_eq!(project.read("mapping.yaml"), renamed);
+}
+
+#[test]
 fn a_line_is_taken_back_with_its_reason() {
     let project = ovens();
     let own = "version: 7\nrules:\n  - {match: \"*:name\", sensitive: true}  # mine\nresources:\n  oven:\n    at: /ovens\n";

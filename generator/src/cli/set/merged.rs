@@ -88,6 +88,23 @@ impl File {
         Some(())
     }
 
+    /// Two entries cannot manage one path, so `animal: /pets` takes the place of a drafted `pet: /pets`.
+    fn remove_renamed(&mut self, line: &Tree) -> Option<()> {
+        let Some(stated) = line.get(RESOURCES) else {
+            return Some(());
+        };
+        let paths = Vec::from_iter(stated.members().iter().filter_map(|(_, one)| path_of(one)));
+        let parsed = yaml_edit::read(&self.text).ok()?;
+        for (name, entry) in parsed.get(RESOURCES).map_or(&[][..], Tree::members) {
+            let has_settings = entry.members().len() > 1;
+            let is_claimed = path_of(entry).is_some_and(|path| paths.contains(&path));
+            if is_claimed && !has_settings && stated.get(name).is_none() {
+                self.remove(vec![RESOURCES.to_owned(), name.to_string()], entry)?;
+            }
+        }
+        Some(())
+    }
+
     /// Removes the values that `line` states.
     fn take_back(&mut self, line: &Tree) -> Option<()> {
         let parsed = yaml_edit::read(&self.text).ok()?;
@@ -168,7 +185,7 @@ impl Merged {
             let added = main.add(&rest, &mut comment);
             added.ok_or_else(|| main.unmergeable())?;
             for file in included.iter_mut().chain([&mut *main]) {
-                let removed = file.remove_ignored(line);
+                let removed = file.remove_ignored(line).and(file.remove_renamed(line));
                 removed.ok_or_else(|| file.unmergeable())?;
             }
         }
@@ -299,6 +316,10 @@ impl Change {
             (keys, before) => format!("{}: {now} (was {})", keys.join("."), flow(before)),
         }
     }
+}
+
+fn path_of(entry: &Tree) -> Option<&str> {
+    entry.get("at").unwrap_or(entry).as_str()
 }
 
 fn read(path: &Path) -> Result<String, Problem> {
