@@ -8,12 +8,15 @@ use super::update::with_advice;
 use crate::body;
 use crate::fixture::{Applied, Planned};
 use crate::outcome::{Cause, Cell, Checked, Step};
+use crate::server::Doubt;
 use gen_model::model::{Attribute, Fact, Presence};
 use serde_json::Value as Json;
 use tfsdk_testing::Action;
 
 /// The limit for objects with groups of arguments. Creates are costly on some servers. A rejected one does not count.
 const MOST_CREATES: usize = 24;
+/// How many values of one group are replaced because other objects have them. That takes no request.
+const MOST_TAKEN_VALUES: usize = 64;
 
 impl Lifecycle<'_> {
     /// Creates the subject, and records the create and plan checks. Returns whether there is an object to go on with.
@@ -193,7 +196,10 @@ impl Lifecycle<'_> {
             if samples.is_empty() {
                 continue;
             }
-            let result = self.create_with(&samples).await;
+            let result = self.create_with_free_values(&mut samples).await;
+            if samples.is_empty() {
+                continue;
+            }
             let mut result = self.record_failure(Step::Create, &samples, result);
             if !matches!(&result, Err(failure) if matches!(failure.cause, Cause::Rejected | Cause::InvalidConfiguration))
             {
@@ -266,6 +272,52 @@ impl Lifecycle<'_> {
             .is_ok()
     }
 
+    /// Creates the subject with the samples. One that may overwrite somebody else's object gets another value, or else is
+    /// dropped as untried.
+    async fn create_with_free_values(&mut self, samples: &mut Vec<Sample>) -> Checked {
+        let (base, mut taken) = (self.subject.config.clone(), Vec::new());
+        loop {
+            let result = self.create_with(samples).await;
+            let Some(collision) = self.context.server.take_collision() else {
+                return result;
+            };
+            let is_blamed = |one: &Sample| collision.attributes.contains(&one.path);
+            let Some(first) = samples.iter().position(is_blamed) else {
+                return result.map_err(|mut failure| {
+                    failure.cause = Cause::InvalidConfiguration;
+                    failure
+                });
+            };
+            let blamed = samples.iter().filter(|one| is_blamed(one));
+            taken.extend(blamed.map(|one| (one.path.clone(), one.value.clone())));
+            let may_vary = collision.doubt == Doubt::Taken && taken.len() < MOST_TAKEN_VALUES;
+            let mut blamed = samples.iter_mut().filter(|one| may_vary && is_blamed(one));
+            if !blamed.any(|sample| self.take_free_value(sample, &taken)) {
+                let untried = samples.remove(first);
+                self.record(Step::Create, &untried.path, Cell::NotTried(collision.message));
+            }
+            self.subject.config = base.clone();
+            if samples.is_empty() {
+                return Ok(());
+            }
+        }
+    }
+
+    /// Returns whether the sample has got a value that is neither `taken`, nor that of an object without the argument.
+    fn take_free_value(&self, sample: &mut Sample, taken: &[(String, Json)]) -> bool {
+        let path = &sample.path;
+        let is_free = |value: &Json| {
+            !taken.contains(&(path.clone(), value.clone()))
+                && !body::covers(&self.stored(&self.initial, path), value)
+        };
+        let others = self.fixture.other_values(self.test_plan, &self.subject, path);
+        let Some(value) = others.into_iter().find(is_free) else {
+            return false;
+        };
+        (sample.value, sample.source) = (value, Source::Guess);
+        true
+    }
+
     async fn create_with(&mut self, samples: &[Sample]) -> Checked {
         self.begin(Step::Create);
         for sample in samples {
@@ -281,7 +333,7 @@ impl Lifecycle<'_> {
             .apply_creating(self.test_plan, &self.subject)
             .await;
         self.note_changes(samples);
-        let applied = applied.map_err(|failure| self.with_evidence(self.excuse_collision(failure)));
+        let applied = applied.map_err(|failure| self.with_evidence(failure));
         self.fixture.is_rejected(&self.subject).await;
         let warning = self.unless_reported(applied?.warning);
         let paths = Vec::from_iter(samples.iter().map(|sample| sample.path.clone()));

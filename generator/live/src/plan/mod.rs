@@ -95,11 +95,14 @@ pub struct TestPlan {
     pub is_named: bool,
     /// Whether the document says that the create updates an existing object, and not that it goes by the name.
     pub may_upsert: bool,
+    /// Whether it says instead that the create may return 409.
+    pub rejects_duplicates: bool,
     /// The words of the API's paths in the singular, and whether an id follows them.
     nouns: std::rc::Rc<BTreeMap<String, bool>>,
     nouns_with_uuids: std::rc::Rc<BTreeSet<String>>,
     /// The paths of each type and id that select an object together.
     pub pairs: Vec<[String; 2]>,
+    keys_that_need_list: std::cell::OnceCell<BTreeSet<String>>,
     /// Built on first use, because building a codec leaks its declaration.
     codec: std::cell::OnceCell<Codec>,
     /// Caches the latest decoded objects, because each argument asks for the same few.

@@ -123,9 +123,11 @@ impl<'a> Planner<'a> {
             provided: self.provided(resource),
             is_named: self.named.contains(type_name),
             may_upsert: false,
+            rejects_duplicates: false,
             nouns: self.memo.nouns(self.model),
             nouns_with_uuids: self.memo.nouns_with_uuids(self.model),
             pairs: Vec::new(),
+            keys_that_need_list: Default::default(),
             codec: Default::default(),
             decoded: Default::default(),
         };
@@ -154,6 +156,7 @@ impl<'a> Planner<'a> {
             .extend(references::in_overrides(&plan.overrides, is_known));
         plan.name = names::attribute(resource, &plan.references);
         plan.may_upsert = self.may_upsert(&plan);
+        plan.rejects_duplicates = !plan.may_upsert && self.documents_conflict(&plan);
         references::vary_placeholders(&mut plan);
         alternatives::choose(&mut plan, |target| self.may_create(target));
         plan.untried = self.untried(&plan);
@@ -178,6 +181,12 @@ impl<'a> Planner<'a> {
             .iter()
             .any(|name| words.contains(&body::normalised(name)));
         gen_lower::infer::is_described_as_upsert(create) && !goes_by_name
+    }
+
+    fn documents_conflict(&self, plan: &TestPlan) -> bool {
+        let create = &plan.resource.operations.create;
+        let create = (self.document).and_then(|analysis| analysis.documented(create));
+        create.is_some_and(|create| create.responses.iter().any(|one| one.status == "409"))
     }
 
     /// Drops the references to which the user gives a value. If that is only the create's, a new object proves the update.

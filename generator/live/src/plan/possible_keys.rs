@@ -4,10 +4,11 @@
 //! POST /channels {"name": "tf-acc-xqzaaa", "type": "email"}   overwrites a channel if the server keeps one of each type
 //! ```
 //!
-//! They are compared with the listed objects before each create. Without a list, only the user can choose them.
+//! They are compared with the listed objects before each create. Without a list, only the user can choose them,
+//! unless an update has stored them first.
 
 use super::{Adjustments, Class, Sampler, TestPlan, arguments, choices};
-use gen_model::model::{Attribute, Kind, Presence};
+use gen_model::model::{Attribute, Presence};
 use serde_json::Value as Json;
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -15,7 +16,7 @@ use std::collections::{BTreeMap, BTreeSet};
 pub const SAMPLE_MARKER: &str = "qzxwvkaaa";
 
 /// Why an argument needs a value, in the dry run.
-pub const NEEDS_FREE_VALUE: &str = "no list shows whether an existing object has the test's value, and a create may overwrite that object; give a first value that no other object has";
+pub const NEEDS_FREE_VALUE: &str = "no list shows whether an existing object has the test's value, and a create may overwrite that object; give a first value that no other object has, or `shared: true` if objects may share it";
 
 impl TestPlan {
     /// Calls `work` with a sampler that gives the same values each time.
@@ -34,36 +35,33 @@ impl TestPlan {
         })
     }
 
-    /// The required arguments for which the test makes up the same keyword in every run: a member of an enumeration, or
-    /// a string such as the document's example `github`.
-    pub fn fixed_keywords(&self) -> BTreeSet<String> {
-        let mut names = self.made_up(may_be_keyword);
-        if names.is_empty() {
-            return names;
-        }
-        let [first, second] = [SAMPLE_MARKER, "kvwxzqaab"]
-            .map(|marker| self.with_marker(marker, |sampler| sampler.configuration()))
-            .map(Result::unwrap_or_default);
-        let is_word = |value: &Json| match value {
-            Json::String(text) => !text.contains(char::is_whitespace),
-            other => other.is_number(),
-        };
-        names.retain(|name| first[name] == second[name] && is_word(&first[name]));
-        names
+    /// Whether the overrides say that objects may share the argument's value.
+    pub fn is_shared(&self, path: &str) -> bool {
+        self.rules.get(path).is_some_and(|rule| rule.shared)
     }
 
-    /// The arguments whose made-up values no create may send without a list.
-    pub fn keys_that_need_list(&self) -> BTreeSet<String> {
-        if self.may_upsert {
-            let is_number =
-                |_: &str, one: &Attribute| matches!(one.kind, Kind::Integer | Kind::Number);
-            return &self.fixed_keywords() | &self.made_up(is_number);
-        }
+    /// The arguments whose made-up values no create may send without a list: the numbers and keywords that are the same in
+    /// every run, such as a member of an enumeration or the document's example `github`. In a documented upsert, all numbers.
+    pub fn keys_that_need_list(&self) -> &BTreeSet<String> {
+        (self.keys_that_need_list).get_or_init(|| self.fixed_values())
+    }
+
+    fn fixed_values(&self) -> BTreeSet<String> {
         // No earlier object can refer to one of the run's.
-        if self.references.values().any(|one| one.is_needed) {
+        let refers_to_own = self.references.values().any(|one| one.is_needed);
+        if refers_to_own && !self.may_upsert {
             return BTreeSet::new();
         }
-        self.fixed_keywords()
+        let mut names = self.made_up();
+        let [first, second] = [SAMPLE_MARKER, "kvwxzqaab"]
+            .map(|marker| self.with_marker(marker, |sampler| first_values(sampler, &names)));
+        names.retain(|name| match &first[name] {
+            Json::Number(_) if self.may_upsert => true,
+            Json::String(text) if text.contains(char::is_whitespace) => false,
+            Json::Null => false,
+            value => *value == second[name],
+        });
+        names
     }
 
     /// Those of [`Self::keys_that_need_list`] for which the run will ask, as far as the document shows.
@@ -79,16 +77,23 @@ impl TestPlan {
         if has_list || !has_assigned_id || is_below_own {
             return BTreeSet::new();
         }
-        self.keys_that_need_list()
+        let is_required = |one: &Attribute| one.presence == Presence::Required;
+        let mut names = self.keys_that_need_list().clone();
+        names.retain(|name| self.attribute(name).is_some_and(is_required) || self.replaces(name));
+        names
     }
 
-    /// The required arguments of this kind whose values the test chooses among several.
-    fn made_up(&self, is_of_kind: impl Fn(&str, &Attribute) -> bool) -> BTreeSet<String> {
+    /// The numbers and keywords whose values the test chooses among several.
+    fn made_up(&self) -> BTreeSet<String> {
         let is_made_up = |(name, attribute): &(String, &Attribute)| {
-            attribute.presence == Presence::Required
-                && is_of_kind(name, attribute)
+            let is_given = match attribute.presence {
+                Presence::Required => !self.overrides["create"][name].is_null(),
+                _ => self.is_overridden(name),
+            };
+            matches!(Class::of(name, attribute), Class::Choice | Class::Word | Class::Number)
                 && choices(attribute).is_none_or(|all| all.len() > 1)
-                && self.overrides["create"][name].is_null()
+                && !is_given
+                && !self.is_shared(name)
                 && !self.is_key(name)
                 && !self.is_reference(name)
                 && !self.provided.contains(name)
@@ -98,6 +103,18 @@ impl TestPlan {
     }
 }
 
-fn may_be_keyword(name: &str, attribute: &Attribute) -> bool {
-    matches!(Class::of(name, attribute), Class::Choice | Class::Word)
+/// The value of each argument in the smallest configuration, or else the first that the test would set.
+fn first_values(sampler: &Sampler, names: &BTreeSet<String>) -> Json {
+    if names.is_empty() {
+        return Json::Null;
+    }
+    let mut values = sampler.configuration().unwrap_or_default();
+    for name in names {
+        if values[name].is_null()
+            && let Some(probe) = sampler.probe(name).filter(|probe| probe.in_create)
+        {
+            values[name] = probe.values[0].clone();
+        }
+    }
+    values
 }

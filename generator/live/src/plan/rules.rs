@@ -38,6 +38,8 @@ pub struct Rule {
     pub reference: Option<String>,
     /// Whether every object gets the argument, although it is optional.
     pub always: bool,
+    /// Whether several objects may have the same value, so that no create can overwrite an object by it.
+    pub shared: bool,
     /// The argument that has the type of the object whose id this one has.
     pub typed_by: Option<String>,
     /// The resource for each value of `typed_by`.
@@ -168,6 +170,7 @@ impl Rules {
                     own.take_source(rule.clone());
                 }
                 own.always |= rule.always;
+                own.shared |= rule.shared;
                 let is_other = |one: &&String| **one != path;
                 own.needs
                     .extend(rule.needs.iter().filter(is_other).cloned());
@@ -290,6 +293,7 @@ impl Rule {
         let has_searches = !self.values.is_empty() && self.values.iter().all(Json::is_object);
         let has_effect = self.has_source()
             || self.always
+            || self.shared
             || !self.accept.is_empty()
             || !self.companions().is_empty();
         if self.source_count() > 1 {
@@ -304,7 +308,7 @@ impl Rule {
             )
         } else if !has_effect {
             Some(
-                "it has no effect; add `values`, `reference`, `always`, `needs`, `excludes`, `skip` or `accept`",
+                "it has no effect; add `values`, `reference`, `always`, `shared`, `needs`, `excludes`, `skip` or `accept`",
             )
         } else if self.values.contains(&Json::Null) {
             Some("null is not a value; to leave the argument out, give a reason under `skip`")

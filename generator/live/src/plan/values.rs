@@ -52,6 +52,8 @@ pub struct Adjustments {
     pub exclusive: Vec<String>,
     /// The arguments and values with which a create was not sent, because somebody else's object has them.
     pub avoided: Vec<(String, Json)>,
+    /// Those of the arguments that would otherwise be left at their default.
+    pub avoided_defaults: Vec<String>,
     /// Whether a second object with the values in their place has been tried.
     pub has_tried_twin: bool,
     /// The values of somebody else's objects for an argument that is a key, or may be that of a documented upsert.

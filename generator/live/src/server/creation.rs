@@ -1,11 +1,12 @@
 //! Checks that a create of the live test cannot harm an existing object and that the new object can be recognised
 //! later, and journals it. Objects are recognised by a *marker*, a unique text in their values.
 
-use super::collision::{Create, PossibleKey};
+use super::collision::Create;
 use super::exchange::{self, Exchange, decoded};
 use super::existing_objects::ExistingObjects;
 use super::listing::MOST_PAGES;
 use super::locate::has_content;
+use super::possible_key::PossibleKey;
 use super::restore::Original;
 use super::route::is_below;
 use super::vacancy::{expect_free, proves_absence};
@@ -175,7 +176,11 @@ impl Server {
             true if may_collide(object, sent) => Census::Whole,
             true => Census::Start,
         };
-        let existing = self.list_existing(object, sent, census).await;
+        let mut existing = self.list_existing(object, sent, census).await;
+        let is_start = (object.existing_objects.as_ref()).is_some_and(|all| all.is_start);
+        if is_start && self.as_create(object, sent).has_distinctive_value() {
+            existing = self.list_existing(object, sent, Census::Whole).await;
+        }
         let is_complete = object
             .existing_objects
             .as_ref()
@@ -194,11 +199,10 @@ impl Server {
             }
             return Ok(());
         }
-        let shared = self.shared_values(object);
         let create = Create {
             has_unique_name: has_unique_name || intent.plain_name.is_some(),
             existing: existing.as_deref(),
-            ..self.as_create(object, sent, &shared)
+            ..self.as_create(object, sent)
         };
         create
             .check()
@@ -210,7 +214,7 @@ impl Server {
     }
 
     /// The collection before an earlier create, if this one needs no other.
-    fn earlier_census(&self, object: &Object, sent: &Json) -> Option<ExistingObjects> {
+    fn earlier_census(&self, object: &Object, sent: &Json, wanted: Census) -> Option<ExistingObjects> {
         let state = self.state();
         let mut alike =
             state.objects.iter().rev().filter(|other| {
@@ -218,7 +222,9 @@ impl Server {
             });
         alike.find_map(|other| {
             let census = other.existing_objects.as_ref()?;
-            (census.len() >= LARGE || repeats_create(object, sent, other)).then(|| census.clone())
+            let is_enough = wanted == Census::Start || !census.is_start;
+            let is_reusable = census.len() >= LARGE || repeats_create(object, sent, other);
+            (is_enough && is_reusable).then(|| census.clone())
         })
     }
 
@@ -230,7 +236,7 @@ impl Server {
         census: Census,
     ) -> Option<Vec<Json>> {
         if census != Census::Fresh {
-            if let Some(mut earlier) = self.earlier_census(object, sent) {
+            if let Some(mut earlier) = self.earlier_census(object, sent, census) {
                 earlier.is_complete = false;
                 let elements = earlier.elements.to_vec();
                 object.existing_objects = Some(earlier);
@@ -238,9 +244,10 @@ impl Server {
             }
             self.allow_reuse();
         }
-        let listing = match census {
-            Census::Start if object.name_filter().is_some() => self.list_start(object).await?,
-            _ => self.list_with(object, None, MOST_PAGES).await?,
+        let needs_only_start = census == Census::Start && object.name_filter().is_some();
+        let listing = match needs_only_start {
+            true => self.list_start(object).await?,
+            false => self.list_with(object, None, MOST_PAGES).await?,
         };
         let same = |other: &&Object| {
             other.type_name == object.type_name && other.parents == object.parents
@@ -259,6 +266,7 @@ impl Server {
         }
         let mut existing_objects = ExistingObjects::of(&foreign, object.own_key(), is_complete);
         existing_objects.is_long = is_long;
+        existing_objects.is_start = is_long && needs_only_start;
         object.existing_objects = Some(existing_objects);
         Some(elements)
     }
@@ -327,7 +335,7 @@ fn unmarked_keys<'a>(
 fn may_collide(object: &Object, sent: &Json) -> bool {
     unmarked_keys(object, sent).any(|(key, _)| {
         let refers_to_own = !object.references.is_empty() && !key.is_given;
-        !key.has_choices() && !refers_to_own
+        !key.has_choices && !refers_to_own
     })
 }
 

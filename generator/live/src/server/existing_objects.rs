@@ -19,6 +19,8 @@ pub struct ExistingObjects {
     pub is_complete: bool,
     /// Whether the list has more than a few pages.
     pub is_long: bool,
+    /// Whether only the first pages of such a list were read.
+    pub is_start: bool,
     /// The objects as they were listed. Not journaled, because they may have secrets.
     pub elements: Arc<Vec<Json>>,
 }
@@ -40,6 +42,7 @@ impl ExistingObjects {
             ids: Arc::new(ids),
             is_complete,
             is_long: false,
+            is_start: false,
             elements: Arc::new(elements.to_vec()),
         }
     }

@@ -5,7 +5,7 @@
 //! | --- | --- |
 //! | How do the provider's requests get here, and what is kept of each? | `observer`, `exchange` |
 //! | May this write be sent? | `guard`, which asks `permitted`, and then `creation` or `ownership` |
-//! | Could a create overwrite an existing object? | `vacancy`, `collision`; `upserts` for an update, and for what two creates have shown |
+//! | Could a create overwrite an existing object? | `vacancy`, `collision`, `possible_key`; `upserts` for an update, and for what the run's own objects have shown |
 //! | Which object does a request address? | `keys`, `form`, `elements` |
 //! | Is that object this run's? | `object`, by its *marker* (a unique text in its values), the `existing_objects` before it, and its `history` |
 //! | What has a write made? | `create_response`, `failed_create`, `copies` |
@@ -41,6 +41,7 @@ mod object;
 mod observer;
 mod ownership;
 mod permitted;
+mod possible_key;
 mod repeats;
 mod reroute;
 mod restore;
@@ -52,13 +53,14 @@ mod switches;
 mod upserts;
 mod vacancy;
 
-pub use collision::PossibleKey;
+pub use collision::{Collision, Doubt};
 pub use exchange::{Exchange, decoded};
 pub use form::query_of;
 pub use history::deletion_mark;
 pub use journal::{Journal, Store};
 pub use locate::Lookup;
 pub use object::{Object, Stage};
+pub use possible_key::PossibleKey;
 pub use route::{Parameters, Route, split_link};
 pub use scope::{Scope, Takes};
 pub use secrets::MASK;
@@ -109,8 +111,8 @@ struct State {
     denials: Vec<String>,
     /// The types whose list has found one of the run's objects by its name.
     working_filters: BTreeSet<String>,
-    /// By type name: the arguments in which two objects of the run have agreed, so that they are no key.
-    shared_values: BTreeMap<String, BTreeSet<String>>,
+    /// By type name.
+    key_evidence: BTreeMap<String, upserts::KeyEvidence>,
     has_response: bool,
     has_written: bool,
     /// Whether a wait of the provider has ever changed what it read.
@@ -139,8 +141,8 @@ struct Worker {
     traffic: Vec<Exchange>,
     /// The adaptations of the provider's latest command that writes.
     adaptations: Vec<(String, Adaptation)>,
-    /// The arguments for whose values the latest write was not sent.
-    collision: Option<Vec<String>>,
+    /// Why the latest write was not sent, if that is in its values.
+    collision: Option<Collision>,
     /// A list, and the filtered page that the provider gets in its place.
     narrowed_list: Option<(Route, HttpResponse)>,
     /// The latest exchange, which outlasts `traffic`.

@@ -1,7 +1,7 @@
 //! Describes an object that the live test created, and decides whether a response shows that object. The evidence is
 //! its *marker* (a unique text in its values), the collection before the create, and its earlier reads.
 
-use super::collision::PossibleKey;
+use super::possible_key::PossibleKey;
 use super::elements::ElementWrite;
 use super::exchange::Exchange;
 use super::existing_objects::{self, ExistingObjects};
@@ -124,6 +124,9 @@ pub struct Object {
     /// Whether the document says that its create updates an existing object.
     #[serde(skip)]
     pub may_upsert: bool,
+    /// Whether it says instead that the create may return 409.
+    #[serde(skip)]
+    pub rejects_duplicates: bool,
     /// The query parameters by which `list` may select objects, by attribute.
     #[serde(skip)]
     pub(super) filters: Parameters,
@@ -220,6 +223,7 @@ impl Object {
             name_attribute: crate::plan::name_attribute(resource),
             possible_keys: PossibleKey::all_of(resource),
             may_upsert: false,
+            rejects_duplicates: false,
         }
     }
 

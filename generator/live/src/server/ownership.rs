@@ -263,6 +263,7 @@ impl Server {
             };
         };
         if object.is_read_by(id, found) {
+            self.note_key_values(&object, found);
             self.remember(index, id, Some(found));
             self.worker().proof = Some((index, id.clone()));
         } else if !(is_known && object.history.is_remnant(found)) {

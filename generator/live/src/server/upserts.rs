@@ -6,7 +6,7 @@
 //! POST /channels {"name": "tf-acc-xqzaab", "type": "chat"}   201 {"id": 9}, and 8 is as it was: `type` is no key
 //! ```
 
-use super::collision::{Collision, Create};
+use super::collision::{Collision, Create, KeyValues, foreign_values, key_values};
 use super::creation::arguments;
 use super::{Object, Server, Stage};
 use crate::marks::{has_mark, is_marked};
@@ -24,52 +24,77 @@ pub enum Twins {
     Unknown,
 }
 
+/// What the run has learnt about the possible keys of one type.
+#[derive(Clone, Default)]
+pub struct KeyEvidence {
+    /// The arguments in which twins have agreed, so that they are no key.
+    pub shared: BTreeSet<String>,
+    /// The arguments that keep their default, because the test has no other value that the server takes.
+    pub kept_defaults: BTreeSet<String>,
+    /// The values that reads have shown of the run's new objects.
+    pub created: Vec<KeyValues>,
+    /// The same after an update. Only a type without a list needs them.
+    pub updated: Vec<KeyValues>,
+}
+
 impl Server {
     /// A request for `object`, with the objects that were listed before its create.
-    pub(super) fn as_create<'a>(
-        &'a self,
-        object: &'a Object,
-        sent: &'a Json,
-        shared: &'a BTreeSet<String>,
-    ) -> Create<'a> {
-        let listed = object.existing_objects.as_ref();
-        let is_argument = |name: &str| {
-            object
-                .possible_keys
-                .iter()
-                .any(|key| key.attribute == name && key.value(sent).is_some())
-        };
+    pub(super) fn as_create<'a>(&self, object: &'a Object, sent: &'a Json) -> Create<'a> {
+        let (keys, listed) = (&object.possible_keys, object.existing_objects.as_ref());
+        let existing = listed.map(|all| all.elements.as_slice());
+        let is_argument =
+            |name: &str| (keys.iter()).any(|key| key.attribute == name && key.value(sent).is_some());
         Create {
-            keys: &object.possible_keys,
+            keys,
             marker: &object.marker,
-            token: &self.token,
             sent,
             has_unique_name: object.name.is_some(),
+            has_marked_name: object.name.is_some(),
             may_upsert: object.may_upsert,
+            rejects_duplicates: object.rejects_duplicates,
             has_assigned_id: object.own_key().is_some_and(|key| !is_argument(key)),
-            existing: listed.map(|all| all.elements.as_slice()),
+            existing,
+            theirs: foreign_values(keys, existing.unwrap_or_default(), &self.token),
             is_complete: listed.is_some_and(|all| all.is_complete),
-            shared,
+            evidence: self.with_evidence(&object.type_name, |all| all.clone()),
         }
     }
 
-    pub(super) fn shared_values(&self, object: &Object) -> BTreeSet<String> {
-        let state = self.state();
-        state
-            .shared_values
-            .get(&object.type_name)
-            .cloned()
-            .unwrap_or_default()
+    fn with_evidence<T>(&self, type_name: &str, work: impl FnOnce(&mut KeyEvidence) -> T) -> T {
+        let all = &mut self.state().key_evidence;
+        work(all.entry(type_name.to_owned()).or_default())
+    }
+
+    /// Notes the values with which a read has shown `object`.
+    pub(super) fn note_key_values(&self, object: &Object, found: &Json) {
+        let is_updated = object.history.accepted.is_some();
+        let is_needed = match is_updated {
+            true => object.existing_objects.is_none(),
+            false => !object.history.has_seen(),
+        };
+        if !is_needed {
+            return;
+        }
+        let values = key_values(&object.possible_keys, found);
+        self.with_evidence(&object.type_name, |all| match is_updated {
+            true if all.updated.contains(&values) => {}
+            true => all.updated.push(values),
+            false => all.created.push(values),
+        });
+    }
+
+    /// Lets creates leave the argument at its default.
+    pub fn keep_default(&self, type_name: &str, path: &str) {
+        self.with_evidence(type_name, |all| all.kept_defaults.insert(path.to_owned()));
     }
 
     /// Returns the reason for the refusal.
     pub(super) fn note_collision(&self, collision: Collision) -> String {
-        self.worker().collision = Some(collision.attributes);
-        collision.message
+        self.worker().collision.insert(collision).message.clone()
     }
 
-    /// Takes the arguments for whose values the latest write was not sent.
-    pub fn take_collision(&self) -> Option<Vec<String>> {
+    /// Takes the reason for which the latest write was not sent, if that is in its values.
+    pub fn take_collision(&self) -> Option<Collision> {
         self.worker().collision.take()
     }
 
@@ -83,7 +108,7 @@ impl Server {
         if !object.may_upsert && !is_create {
             return Ok(());
         }
-        let (sent, shared) = (arguments(request), self.shared_values(&object));
+        let sent = arguments(request);
         let mut routes = object
             .writes
             .iter()
@@ -93,7 +118,7 @@ impl Server {
             return Ok(());
         }
         let verdict = self
-            .as_create(&object, &sent, &shared)
+            .as_create(&object, &sent)
             .check_unique_values();
         verdict.map_err(|collision| self.note_collision(collision))
     }
@@ -101,8 +126,7 @@ impl Server {
     /// The arguments and values with which a write of this object might reach somebody else's.
     pub fn taken_values(&self, index: usize) -> Vec<(String, Json)> {
         let object = self.object(index);
-        let shared = self.shared_values(&object);
-        self.as_create(&object, &Json::Null, &shared).taken_values()
+        self.as_create(&object, &Json::Null).taken_values()
     }
 
     /// Reads both objects. If they are separate, the values that both creates have sent no longer count as a key.
@@ -129,7 +153,7 @@ impl Server {
         let shared =
             keys.filter(|key| key.value(&sent).is_some() && key.value(&sent) == key.value(&again));
         let shared = shared.map(|key| key.attribute.clone()).collect();
-        self.state().shared_values.insert(own.type_name, shared);
+        self.with_evidence(&own.type_name, |all| all.shared = shared);
         Twins::Separate
     }
 
