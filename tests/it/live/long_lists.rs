@@ -117,3 +117,27 @@ fn a_create_that_gets_a_500_has_its_verdict_in_seconds() {
     let report = printed(&shop.project.output("van --fix --yes", 1));
     assert!(started.elapsed() < Duration::from_secs(20), "{report}");
 }
+
+#[test]
+fn a_value_in_which_the_first_pages_all_differ_is_looked_for_on_every_page() {
+    let shop = crowded(100, true);
+    shop.project.edit_document(|document| {
+        document["components"]["schemas"]["Shelf"]["properties"]["level"] =
+            json!({"type": "integer"})
+    });
+    for id in 1000..1100 {
+        shop.store().get_mut(&format!("/shelves/{id}")).unwrap()["level"] = (1100 - id).into();
+    }
+    assert_eq!(shop.project.json("shelf", 0)["passed"], 1);
+    let mut creates = shop.api.take();
+    creates.retain(|(line, _)| line == "POST /shelves");
+    let levels = Vec::from_iter(
+        creates
+            .iter()
+            .filter_map(|(_, body)| body["level"].as_u64()),
+    );
+    assert!(
+        !levels.is_empty() && levels.iter().all(|level| *level > 100),
+        "{levels:?}"
+    );
+}

@@ -32,6 +32,41 @@ fn the_read_after_the_last_update_also_serves_the_destroy() {
     assert!(methods.contains("PATCH GET DELETE"), "{lines:#?}");
 }
 
+/// The request lines for a van on a shelf, with ids that are `padding` and a number.
+fn requests_with_ids(padding: &'static str) -> Vec<String> {
+    let id = "id: {type: string, readOnly: true}, shelf_id: {type: string}";
+    let shop = vans(id, &["shelf_id"], move |call| {
+        call.path = call.path.replace(padding, "").leak();
+        let (status, mut body) = call.usual();
+        if let Some(id) = body.get_mut("id") {
+            *id = format!("{padding}{id}").into();
+        }
+        (status, body)
+    });
+    shop.project.edit_document(|document| {
+        document["components"]["schemas"]["Shelf"]["properties"]["id"]["type"] = "string".into();
+        for path in ["/vans/{id}", "/shelves/{id}"] {
+            document["paths"][path]["parameters"][0]["schema"]["type"] = "string".into();
+        }
+    });
+    assert_eq!(shop.project.json("van", 0)["passed"], 1);
+    shop.assert_untouched();
+    shop.api.take().into_iter().map(|(line, _)| line).collect()
+}
+
+#[test]
+fn only_an_id_that_no_other_object_gets_needs_no_read_directly_before_a_write() {
+    let unread_writes = |lines: Vec<String>| {
+        let is_unread = |pair: &&[String]| match pair[1].split_once(' ') {
+            Some(("PATCH" | "DELETE", path)) => pair[0] != format!("GET {path}"),
+            _ => false,
+        };
+        lines.windows(2).filter(is_unread).count()
+    };
+    assert_eq!(unread_writes(requests_with_ids("k7x")), 0);
+    assert!(unread_writes(requests_with_ids("0b9f6c1e-5a1d-4c7e-9f10-8d2e4a6b7")) > 0);
+}
+
 #[test]
 fn a_value_that_only_the_first_read_shows_is_not_proven() {
     let shop = vans(MOTTO, &[], |call| {

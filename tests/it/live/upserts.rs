@@ -6,6 +6,7 @@ use super::{printed, sound};
 use serde_json::{Value as Json, json};
 
 const KIND: &str = "kind: {type: string, enum: [wall, floor, roof]}";
+const LEVEL: &str = "level: {type: integer}";
 const ENGINE: &str = "engine: {type: string, example: acme}";
 
 /// A write that has the `keys` of another shelf goes to that shelf.
@@ -43,6 +44,15 @@ fn fill(shop: &Shop, required: &[&str], theirs: Json) {
         let mut shelf = shelf.clone();
         (shelf["id"], shelf["name"]) = (id.into(), "theirs".into());
         shop.store().insert(format!("/shelves/{id}"), shelf);
+    }
+}
+
+/// A create that has the `keys` of another object goes to that object. An update checks no key.
+fn created_by(keys: &'static [&str]) -> impl FnMut(&mut Call) -> Response {
+    let mut create = keyed_by(keys);
+    move |call| match call.method {
+        "POST" => create(call),
+        _ => call.usual(),
     }
 }
 
@@ -94,11 +104,7 @@ fn a_create_avoids_a_number_and_a_pair_that_only_one_object_has() {
     assert_eq!(sound(&harmless_run(&numbered, "shelf", 0)), 1);
 
     let properties = format!("{KIND}, side: {{type: string, enum: [left, right]}}");
-    let mut create = keyed_by(&["kind", "side"]);
-    let paired = shop(&properties, false, move |call| match call.method {
-        "POST" => create(call),
-        _ => call.usual(),
-    });
+    let paired = shop(&properties, false, created_by(&["kind", "side"]));
     let pairs = [["wall", "left"], ["wall", "right"], ["floor", "left"]];
     fill(
         &paired,
@@ -172,11 +178,7 @@ fn a_documented_upsert_gets_no_taken_value_of_an_optional_argument() {
 
 #[test]
 fn the_raw_creates_of_a_search_and_an_experiment_avoid_a_taken_choice_too() {
-    let mut create = keyed_by(&["kind"]);
-    let shop = shop(KIND, false, move |call| match call.method {
-        "POST" => create(call),
-        _ => call.usual(),
-    });
+    let shop = shop(KIND, false, created_by(&["kind"]));
     fill(&shop, &["kind"], json!([{"kind": "wall"}]));
     let report = harmless_run(&shop, "shelf --fix --explore", 0);
     assert_eq!(sound(&report), 1, "{report}");
@@ -208,7 +210,8 @@ fn without_a_list_a_possible_key_needs_a_value_from_the_user() {
     for (property, name, value, is_documented) in [
         (KIND, "kind", "roof", false),
         (ENGINE, "engine", "mine", false),
-        ("level: {type: integer}", "level", "7", true),
+        (LEVEL, "level", "7", false),
+        (LEVEL, "level", "7", true),
     ] {
         let shop = vans(property, &[name], |call| call.usual());
         if is_documented {
@@ -225,6 +228,154 @@ fn without_a_list_a_possible_key_needs_a_value_from_the_user() {
         let report = shop.project.overridden("van", &overrides, 0);
         assert_eq!(sound(&report), 1, "{report}");
     }
+}
+
+fn create_check<'r>(report: &'r Json, type_name: &str, argument: &str) -> &'r Json {
+    &report["resources"][type_name]["arguments"][argument]["create"]
+}
+
+#[test]
+fn an_optional_argument_gets_a_free_value_in_a_create() {
+    for (property, keys, theirs) in [
+        (KIND, &["kind"], json!([{"kind": "wall"}])),
+        (KIND, &["kind"], json!([{"kind": "floor"}])),
+        (LEVEL, &["level"], json!([{"level": 1}, {"level": 2}])),
+    ] {
+        for words in ["shelf", "shelf --fix --explore"] {
+            let shop = shop(property, false, created_by(keys));
+            fill(&shop, &[], theirs.clone());
+            let report = harmless_run(&shop, words, 0);
+            assert_eq!(
+                create_check(&report, "shop_shelf", keys[0]),
+                "proven",
+                "{report}"
+            );
+        }
+    }
+}
+
+#[test]
+fn an_optional_argument_without_a_free_value_is_untried_in_a_create() {
+    let shop = shop(ENGINE, false, created_by(&["engine"]));
+    fill(&shop, &[], json!([{"engine": "acme"}]));
+    let report = harmless_run(&shop, "shelf", 0);
+    assert_eq!(report["incomplete"], 1, "{report}");
+    let reason = "an existing object has the same `engine`";
+    assert!(report.to_string().contains(reason), "{report}");
+}
+
+#[test]
+fn a_create_avoids_a_default_that_only_one_object_has() {
+    for (property, default) in [
+        (KIND, json!("wall")),
+        (
+            "kind: {type: string, enum: [wall, floor, roof], default: wall}",
+            json!("wall"),
+        ),
+        ("kind: {type: integer, default: 5}", json!(5)),
+    ] {
+        let (mut create, filled) = (created_by(&["kind"]), default.clone());
+        let shop = shop(property, false, move |call| {
+            if call.method == "POST" && call.body["kind"].is_null() {
+                call.body["kind"] = filled.clone();
+            }
+            create(call)
+        });
+        fill(&shop, &[], json!([{"kind": default}]));
+        if property == KIND {
+            let mapping = "resources: {shelf: {attributes: {kind: {default: server}}}}";
+            shop.project.write("mapping.yaml", mapping);
+        }
+        assert_eq!(sound(&harmless_run(&shop, "shelf", 0)), 1, "{property}");
+    }
+}
+
+#[test]
+fn a_default_stays_if_the_server_takes_no_other_value() {
+    let property = "kind: {type: string, enum: [wall, floor], default: wall}";
+    let shop = shop(property, false, |call| match call.body["kind"] == "floor" {
+        true => (400, json!({"message": "not in your plan"})),
+        false => call.usual(),
+    });
+    fill(&shop, &[], json!([{"kind": "wall"}]));
+    assert_eq!(harmless_run(&shop, "shelf", 0)["failed"], 0);
+}
+
+#[test]
+fn a_given_value_that_only_one_object_has_needs_evidence() {
+    let run = |shop: &Shop, keys: &str, code| {
+        fill(shop, &["engine"], json!([{"engine": "mine"}]));
+        let (before, rules) = (
+            shop.objects(),
+            format!("rules: [{{match: 'shelf:engine', {keys}}}]"),
+        );
+        let report = shop.project.overridden("shelf", &rules, code);
+        assert_eq!(shop.objects(), before, "{report}");
+        report
+    };
+    let keyed = shop(ENGINE, false, created_by(&["engine"]));
+    let report = run(&keyed, "values: [mine]", 1).to_string();
+    assert!(report.contains("or `shared: true`"), "{report}");
+    assert_eq!(keyed.writes(), [""; 0]);
+    assert_eq!(sound(&run(&keyed, "values: [mine, yours]", 0)), 1);
+
+    // Twins with the second value, the user's word, and a documented conflict.
+    let plain = shop(ENGINE, false, |call| call.usual());
+    let has_created_first = || {
+        let mut requests = plain.api.take().into_iter();
+        requests.any(|(line, body)| line == "POST /shelves" && body["engine"] == "mine")
+    };
+    for keys in ["values: [mine, yours]", "values: [mine], shared: true"] {
+        run(&plain, keys, 0);
+        assert!(has_created_first(), "{keys}");
+    }
+    plain.project.edit_document(|document| {
+        document["paths"]["/shelves"]["post"]["responses"]["409"] =
+            json!({"description": "Exists."})
+    });
+    run(&plain, "values: [mine]", 0);
+    assert!(has_created_first());
+}
+
+#[test]
+fn without_a_list_a_create_gets_only_an_optional_value_that_an_update_has_stored() {
+    let mut create = created_by(&["level"]);
+    let unique = vans(LEVEL, &[], move |call| match call.method {
+        "PATCH" if call.body["level"] == 1 => (409, json!({"message": "exists"})),
+        _ => create(call),
+    });
+    let theirs = json!({"id": 1, "name": "theirs", "level": 1});
+    unique.store().insert("/vans/1".to_owned(), theirs);
+    let before = unique.objects();
+    unique
+        .project
+        .command("van --fix --yes")
+        .output()
+        .expect("gen runs");
+    assert_eq!(unique.objects(), before);
+
+    let report = harmless_run(&vans(LEVEL, &[], |call| call.usual()), "van", 0);
+    assert_eq!(
+        create_check(&report, "shop_van", "level"),
+        "proven",
+        "{report}"
+    );
+}
+
+#[test]
+fn without_a_list_an_optional_value_that_only_a_create_takes_is_asked_for() {
+    let shop = vans(LEVEL, &[], |call| call.usual());
+    let mapping = "resources: {van: {attributes: {level: {replace: true}}}}";
+    shop.project.write("mapping.yaml", mapping);
+    let preview = printed(&shop.project.output("van --dry-run", 0));
+    assert!(
+        preview.contains("`level` (van): no list shows"),
+        "{preview}"
+    );
+    assert_eq!(harmless_run(&shop, "van", 0)["incomplete"], 1);
+
+    let report = (shop.project).overridden("van", "rules: [{match: 'van:level', shared: true}]", 0);
+    assert_eq!(report["passed"], 1, "{report}");
 }
 
 #[test]

@@ -305,28 +305,28 @@ impl<'a> Context<'a> {
 
     /// The provider with only these resources and their data sources, so that its cost does not grow with the API.
     pub fn provider_for(&self, full_model: &Provider, types: &[&str]) -> Provider {
-        let mut model = full_model.clone();
         let sources = types
             .iter()
             .filter_map(|name| full_model.data_sources.get(*name));
         let hook_owners = Vec::from_iter(sources.map(|source| &source.hooks_of));
-        model.resources.retain(|name, one| {
+        let resources = cloned_where(&full_model.resources, |name, one| {
             (types.contains(&name.as_str()) || hook_owners.contains(&name))
                 && !declared::lacks_hooks(one)
         });
-        let operations = model.resources.values().map(|one| &one.operations);
+        let operations = resources.values().map(|one| &one.operations);
         let used: BTreeSet<_> = operations
             .flat_map(|all| all.read.iter().chain(&all.list).chain([&all.create]))
-            .map(|one| one.path.clone())
+            .map(|one| &one.path)
             .collect();
-        model.data_sources.retain(|_, one| {
+        let data_sources = cloned_where(&full_model.data_sources, |_, one| {
             used.contains(&one.read.path)
-                && (one.hooks_of.is_empty() || model.resources.contains_key(&one.hooks_of))
+                && (one.hooks_of.is_empty() || resources.contains_key(&one.hooks_of))
         });
-        model.actions.clear();
-        model.ephemeral.clear();
-        model.objects.clear();
-        model.skipped.clear();
+        let mut model = Provider {
+            resources,
+            data_sources,
+            ..without_types(full_model)
+        };
         let waits = model
             .resources
             .values_mut()
@@ -439,6 +439,46 @@ impl<'a> Context<'a> {
             }
         }
         block
+    }
+}
+
+fn cloned_where<T: Clone>(
+    all: &BTreeMap<String, T>,
+    is_wanted: impl Fn(&String, &T) -> bool,
+) -> BTreeMap<String, T> {
+    let wanted = all.iter().filter(|(name, one)| is_wanted(name, one));
+    wanted
+        .map(|(name, one)| (name.clone(), one.clone()))
+        .collect()
+}
+
+/// The provider's own settings. A clone would copy every type of a large API first.
+fn without_types(model: &Provider) -> Provider {
+    Provider {
+        name: model.name.clone(),
+        registry: model.registry.clone(),
+        version: model.version.clone(),
+        title: model.title.clone(),
+        description: model.description.clone(),
+        endpoint: model.endpoint.clone(),
+        variables: model.variables.clone(),
+        parameters: model.parameters.clone(),
+        servers: model.servers.clone(),
+        authentication: model.authentication.clone(),
+        signing: model.signing.clone(),
+        connection: model.connection.clone(),
+        extensions: model.extensions.clone(),
+        headers: model.headers.clone(),
+        pages: model.pages.clone(),
+        custom: model.custom.clone(),
+        resources: BTreeMap::new(),
+        data_sources: BTreeMap::new(),
+        actions: BTreeMap::new(),
+        ephemeral: BTreeMap::new(),
+        objects: BTreeMap::new(),
+        candidates: BTreeMap::new(),
+        skipped: Vec::new(),
+        ..*model
     }
 }
 

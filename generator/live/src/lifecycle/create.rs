@@ -294,7 +294,11 @@ impl Lifecycle<'_> {
             let mut blamed = samples.iter_mut().filter(|one| may_vary && is_blamed(one));
             if !blamed.any(|sample| self.take_free_value(sample, &taken)) {
                 let untried = samples.remove(first);
-                self.record(Step::Create, &untried.path, Cell::NotTried(collision.message));
+                self.record(
+                    Step::Create,
+                    &untried.path,
+                    Cell::NotTried(collision.message),
+                );
             }
             self.subject.config = base.clone();
             if samples.is_empty() {
@@ -310,7 +314,9 @@ impl Lifecycle<'_> {
             !taken.contains(&(path.clone(), value.clone()))
                 && !body::covers(&self.stored(&self.initial, path), value)
         };
-        let others = self.fixture.other_values(self.test_plan, &self.subject, path);
+        let others = self
+            .fixture
+            .other_values(self.test_plan, &self.subject, path);
         let Some(value) = others.into_iter().find(is_free) else {
             return false;
         };

@@ -90,8 +90,10 @@ impl TestPlan {
                 Presence::Required => !self.overrides["create"][name].is_null(),
                 _ => self.is_overridden(name),
             };
-            matches!(Class::of(name, attribute), Class::Choice | Class::Word | Class::Number)
-                && choices(attribute).is_none_or(|all| all.len() > 1)
+            matches!(
+                Class::of(name, attribute),
+                Class::Choice | Class::Word | Class::Number
+            ) && choices(attribute).is_none_or(|all| all.len() > 1)
                 && !is_given
                 && !self.is_shared(name)
                 && !self.is_key(name)

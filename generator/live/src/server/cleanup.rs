@@ -153,6 +153,7 @@ impl Server {
                 self.update(index, |object| object.stage = Stage::Gone);
                 return Ok(());
             }
+            _ if let Some(seen) = self.as_created(index, &object) => Lookup::Found(seen),
             _ => self.look_everywhere(index).await,
         };
         let object = self.object(index);
@@ -188,6 +189,14 @@ impl Server {
         }
         self.mark_gone(index).await;
         Ok(())
+    }
+
+    /// The latest read of an object with a lasting id that the run has only created. Its delete needs no further read.
+    fn as_created(&self, index: usize, object: &Object) -> Option<Json> {
+        let is_untouched =
+            object.history.accepted.is_none() && !self.state().sent_deletes.contains(&index);
+        let is_known = is_untouched && object.has_lasting_id(object.id());
+        object.history.standing().filter(|_| is_known).cloned()
     }
 
     /// Puts the error of the object's latest read before `reason`.

@@ -25,7 +25,8 @@ pub type KeyValues = Map<String, Json>;
 
 pub fn key_values(keys: &[PossibleKey], object: &Json) -> KeyValues {
     let members = members(object);
-    let value = |key: &PossibleKey| Some((key.attribute.clone(), key.value_among(&members)?.clone()));
+    let value =
+        |key: &PossibleKey| Some((key.attribute.clone(), key.value_among(&members)?.clone()));
     keys.iter().filter_map(value).collect()
 }
 
@@ -49,7 +50,11 @@ pub enum Doubt {
 }
 
 impl Collision {
-    fn new<'k>(doubt: Doubt, problem: &str, keys: impl IntoIterator<Item = &'k PossibleKey>) -> Self {
+    fn new<'k>(
+        doubt: Doubt,
+        problem: &str,
+        keys: impl IntoIterator<Item = &'k PossibleKey>,
+    ) -> Self {
         let attributes = Vec::from_iter(keys.into_iter().map(|key| key.attribute.clone()));
         let message = format!(
             "{problem} `{}`, and the request may overwrite that object; in the `--overrides` file, give a value that no other object has, or `shared: true` if objects may share it",
@@ -100,9 +105,17 @@ impl<'a> Create<'a> {
             .filter(|(key, _)| key.is_identifier || self.decides(key) && !is_distinct);
         if self.existing.is_none() {
             let suspect = suspects.next().filter(|_| !is_distinct);
-            return refuse(Doubt::Unlisted, UNLISTED, suspect.or_else(|| self.unverified_key()));
+            return refuse(
+                Doubt::Unlisted,
+                UNLISTED,
+                suspect.or_else(|| self.unverified_key()),
+            );
         }
-        refuse(Doubt::Taken, TAKEN, suspects.clone().find(|one| self.is_taken(one)))?;
+        refuse(
+            Doubt::Taken,
+            TAKEN,
+            suspects.clone().find(|one| self.is_taken(one)),
+        )?;
         self.check_unique_values()?;
         self.check_defaults()?;
         // The rest of a partial list may have an identifier that the run has not made up.
@@ -141,9 +154,9 @@ impl<'a> Create<'a> {
 
     /// Whether the listed objects all differ in an argument of the request, so that a later page may have its value.
     pub fn has_distinctive_value(&self) -> bool {
-        self.suspects().into_iter().any(|(key, _)| {
-            self.listed_values(key).next().is_some() && self.may_be_key(&[key])
-        })
+        self.suspects()
+            .into_iter()
+            .any(|(key, _)| self.listed_values(key).next().is_some() && self.may_be_key(&[key]))
     }
 
     /// The values of somebody else's objects for each argument that the test varies, and that alone may be a key.
@@ -154,7 +167,10 @@ impl<'a> Create<'a> {
     }
 
     fn listed_values(&self, key: &PossibleKey) -> impl Iterator<Item = (String, Json)> {
-        let values = self.theirs.iter().filter_map(|other| other.get(&key.attribute));
+        let values = self
+            .theirs
+            .iter()
+            .filter_map(|other| other.get(&key.attribute));
         values.map(|value| (key.attribute.clone(), value.clone()))
     }
 
@@ -168,7 +184,9 @@ impl<'a> Create<'a> {
     fn may_go_by(&self, key: &PossibleKey, value: &Json) -> bool {
         // Where the user has chosen the name too, one listed object is too little evidence against the user's value.
         let is_trusted = key.is_given && !self.has_marked_name && self.theirs.len() < 2;
-        let is_word = value.as_str().is_none_or(|text| !text.contains(char::is_whitespace));
+        let is_word = value
+            .as_str()
+            .is_none_or(|text| !text.contains(char::is_whitespace));
         match () {
             () if self.may_upsert => true,
             () if is_trusted => false,
@@ -199,7 +217,9 @@ impl<'a> Create<'a> {
             key.is_variable
                 && !key.is_shared
                 && !self.evidence.kept_defaults.contains(&key.attribute)
-                && key.value(self.sent).is_none_or(|value| key.is_default(value))
+                && key
+                    .value(self.sent)
+                    .is_none_or(|value| key.is_default(value))
                 && self.may_have_taken_default(key)
                 && self.may_be_key(&[*key])
         };
@@ -209,7 +229,11 @@ impl<'a> Create<'a> {
         }
         let listed = keys.iter().flat_map(|key| self.listed_values(key));
         let problem = "an existing object may have the default of";
-        Err(Collision::new(Doubt::Defaults(listed.collect()), problem, keys))
+        Err(Collision::new(
+            Doubt::Defaults(listed.collect()),
+            problem,
+            keys,
+        ))
     }
 
     /// The undocumented default of an enumeration may be any member.
@@ -237,7 +261,8 @@ impl<'a> Create<'a> {
         let sent = members(self.sent);
         let keys = self.keys.iter().filter(|key| !key.is_shared);
         let values = keys.filter_map(|key| Some((key, key.value_among(&sent)?)));
-        let counts = |(key, value): &KeyValue| !key.is_default(value) || self.may_upsert && key.has_choices;
+        let counts =
+            |(key, value): &KeyValue| !key.is_default(value) || self.may_upsert && key.has_choices;
         values.filter(counts).collect()
     }
 
@@ -280,5 +305,7 @@ fn has(object: &KeyValues, (key, value): KeyValue) -> bool {
 }
 
 fn refuse(doubt: Doubt, problem: &str, suspect: Option<KeyValue>) -> Result<(), Collision> {
-    suspect.map_or(Ok(()), |(key, _)| Err(Collision::new(doubt, problem, [key])))
+    suspect.map_or(Ok(()), |(key, _)| {
+        Err(Collision::new(doubt, problem, [key]))
+    })
 }

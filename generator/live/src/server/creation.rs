@@ -214,7 +214,12 @@ impl Server {
     }
 
     /// The collection before an earlier create, if this one needs no other.
-    fn earlier_census(&self, object: &Object, sent: &Json, wanted: Census) -> Option<ExistingObjects> {
+    fn earlier_census(
+        &self,
+        object: &Object,
+        sent: &Json,
+        wanted: Census,
+    ) -> Option<ExistingObjects> {
         let state = self.state();
         let mut alike =
             state.objects.iter().rev().filter(|other| {

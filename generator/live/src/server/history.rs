@@ -84,6 +84,11 @@ impl History {
         self.seen.is_some()
     }
 
+    /// The latest response that has shown the object, unless the object may have been deleted since.
+    pub fn standing(&self) -> Option<&Json> {
+        self.seen.as_ref().filter(|_| !self.is_interrupted)
+    }
+
     /// Records a response that is proven to show the object. `created` is the request body of its create.
     pub fn see(&mut self, found: &Json, marker: &str, created: &Json) {
         let all = members(found);
@@ -193,6 +198,12 @@ impl Traits {
         self.creation_times = time.map(entry).into_iter().collect();
         let marked = all.iter().filter(|one| is_marked(one, marker));
         self.marked.extend(marked.map(Member::pointer));
+    }
+
+    pub fn is_unique_id(&self, id: &str) -> bool {
+        self.unique_ids
+            .values()
+            .any(|own| *own == digest(&id.into()))
     }
 
     /// Whether `found` has the same unique id, or else the same creation time and no other value where the marker was.

@@ -106,6 +106,8 @@ struct State {
     /// The journal's text for each object that is kept for later tests, and so does not change.
     frozen: BTreeMap<usize, String>,
     secrets: Secrets,
+    /// By type name: the latest resource whose secrets are known.
+    prepared: BTreeMap<String, Resource>,
     workers: usize,
     requests: u32,
     denials: Vec<String>,
@@ -117,7 +119,7 @@ struct State {
     has_written: bool,
     /// Whether a wait of the provider has ever changed what it read.
     has_lagged: bool,
-    steady: repeats::SharedSteadiness,
+    steadiness: repeats::Steadiness,
     /// Why nothing but cleanup is sent any more.
     stopped: Option<String>,
 }
@@ -231,8 +233,11 @@ impl Server {
     /// Learns the secrets and the read operations of the provider under test.
     pub fn prepare(&self, model: &Provider) {
         let mut state = self.state();
-        for resource in model.resources.values() {
-            state.secrets.add_resource(resource);
+        for (type_name, resource) in &model.resources {
+            if state.prepared.get(type_name) != Some(resource) {
+                state.secrets.add_resource(resource);
+                state.prepared.insert(type_name.clone(), resource.clone());
+            }
         }
         let reads = |resource: &'_ Resource| {
             let operations = &resource.operations;

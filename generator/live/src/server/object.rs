@@ -1,12 +1,12 @@
 //! Describes an object that the live test created, and decides whether a response shows that object. The evidence is
 //! its *marker* (a unique text in its values), the collection before the create, and its earlier reads.
 
-use super::possible_key::PossibleKey;
 use super::elements::ElementWrite;
 use super::exchange::Exchange;
 use super::existing_objects::{self, ExistingObjects};
 use super::history::History;
 use super::keys::is_id;
+use super::possible_key::PossibleKey;
 use super::restore::Original;
 use super::route::{Parameters, Route};
 use super::scope::Scope;

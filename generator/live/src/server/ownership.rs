@@ -1,11 +1,12 @@
 //! Checks every update and delete of the live test before it is sent: its target must be, at that moment, an object
-//! that this run created. A name with the run's random *token* proves that; otherwise a fresh read must.
+//! that this run created. A name with the run's random *token* proves that, and so does a *lasting* id, such as a UUID,
+//! which no other object gets. Otherwise a fresh read must.
 
 use super::form;
 use super::locate::{has_content, is_absence};
 use super::{Exchange, Lookup, Object, Parameters, Server, Stage};
 use crate::body::{self, members};
-use crate::marks::is_marked;
+use crate::marks::{self, is_marked};
 use tfsdk_conventions::Template;
 use tfsdk_rest::declaration::Method;
 use tfsdk_rest::observe::HttpRequest;
@@ -99,7 +100,7 @@ impl Server {
             Some(key) => id.get(key).is_some_and(|value| self.has_token(value)),
             None => !has_own_id && id.values().any(|value| self.has_token(value)),
         };
-        if is_named || object.is_named_by(id) {
+        if is_named || object.is_named_by(id) || object.has_lasting_id(id) {
             return true;
         }
         match object.stage {
@@ -302,6 +303,20 @@ impl Server {
 }
 
 impl Object {
+    /// Whether a read has shown it under `id`, and no other object will ever have that.
+    pub(super) fn has_lasting_id(&self, id: &Parameters) -> bool {
+        let is_unique = |key: &str| {
+            id.get(key).is_some_and(|value| {
+                self.history.traits.is_unique_id(value) || *value == marks::uuid(&self.marker, key)
+            })
+        };
+        self.stage == Stage::Created
+            && self.read.is_some()
+            && self.history.standing().is_some()
+            && self.ids.last() == Some(id)
+            && self.own_key().is_some_and(is_unique)
+    }
+
     /// The id that the request has, if it is one of the operations that change such an object.
     fn written_by(&self, request: &HttpRequest) -> Option<Parameters> {
         self.writes.iter().find_map(|route| {

@@ -8,7 +8,7 @@
 //!   this type or in three others. If
 //!   two ever differ, as with a lag or a background job, the worker sends all its reads.
 //!
-//! The ownership check and the cleanup take nothing from here, and a response from here proves no ownership.
+//! The ownership check takes nothing from here, and a response from here proves no ownership.
 
 use super::reuse::{has_headers, is_same};
 use super::{Exchange, Server};
@@ -27,8 +27,44 @@ const STEADY_IN: usize = 3;
 /// The type of a write, its method with the JSON pointer of a value in it, and whether that is empty.
 type WrittenValue = (String, String, bool);
 
-/// The types in which each value was steady, without its own type.
-pub(super) type SharedSteadiness = BTreeMap<(String, bool), BTreeSet<String>>;
+/// What all workers have learnt from repeated reads.
+#[derive(Default)]
+pub(super) struct Steadiness {
+    /// The types in which two reads after the value were equal, by the value without its type.
+    types_by_value: BTreeMap<(String, bool), BTreeSet<String>>,
+    /// The types in which that was so after any value.
+    steady_types: BTreeSet<String>,
+    /// Those in which two reads of a test object have differed.
+    unsteady_types: BTreeSet<String>,
+}
+
+impl Steadiness {
+    fn note_steady(&mut self, written: &BTreeSet<WrittenValue>) {
+        for (type_name, place, is_empty) in written {
+            let types = self.types_by_value.entry((place.clone(), *is_empty));
+            types.or_default().insert(type_name.clone());
+            self.steady_types.insert(type_name.clone());
+        }
+    }
+
+    /// A type has to show once that its own reads are steady at all.
+    fn is_steady(&self, (type_name, place, is_empty): &WrittenValue) -> bool {
+        let types = self.types_by_value.get(&(place.clone(), *is_empty));
+        self.steady_types.contains(type_name)
+            && !self.unsteady_types.contains(type_name)
+            && types.is_some_and(|types| types.contains(type_name) || types.len() >= STEADY_IN)
+    }
+}
+
+/// Whose object a read shows.
+#[derive(Clone, Copy, PartialEq)]
+enum Shown {
+    /// Not a single test object. A list also changes through the objects of others.
+    Other,
+    Own,
+    /// A test object with a lasting id.
+    Lasting,
+}
 
 #[derive(Default)]
 pub(super) struct Repeats {
@@ -36,8 +72,6 @@ pub(super) struct Repeats {
     reads: Vec<Read>,
     /// The values of that write.
     written: BTreeSet<WrittenValue>,
-    /// The values after which two reads were equal.
-    steady: BTreeSet<WrittenValue>,
     /// The values after which the provider has waited, and no read has changed.
     unchanged: BTreeSet<WrittenValue>,
     is_unsteady: bool,
@@ -50,6 +84,7 @@ pub(super) struct Repeats {
 struct Read {
     request: HttpRequest,
     response: HttpResponse,
+    shown: Shown,
     /// Whether the current command may still take it.
     is_offered: bool,
 }
@@ -74,8 +109,13 @@ impl Repeats {
             .collect();
     }
 
-    /// `is_own` means that it reads a test object. A list also changes through the objects of others.
-    fn note_read(&mut self, request: &HttpRequest, response: &HttpResponse, is_own: bool) {
+    fn note_read(
+        &mut self,
+        (request, response): (&HttpRequest, &HttpResponse),
+        shown: Shown,
+        steadiness: &mut Steadiness,
+    ) {
+        let is_own = shown != Shown::Other;
         let is_first = self.reads.is_empty();
         if let Some(at) = self
             .reads
@@ -86,9 +126,11 @@ impl Repeats {
             let earlier = self.reads.remove(at);
             if earlier.response.status == response.status && earlier.response.body == response.body
             {
-                self.steady.extend(self.written.iter().cloned());
-            } else {
-                self.is_unsteady |= is_own;
+                steadiness.note_steady(&self.written);
+            } else if is_own {
+                self.is_unsteady = true;
+                let types = self.written.iter().map(|(type_name, ..)| type_name.clone());
+                steadiness.unsteady_types.extend(types);
             }
         }
 
@@ -97,6 +139,7 @@ impl Repeats {
         self.reads.push(Read {
             request: request.clone(),
             response: response.clone(),
+            shown,
             is_offered,
         });
     }
@@ -117,16 +160,8 @@ impl Repeats {
         }
     }
 
-    fn take(&mut self, request: &HttpRequest, shared: &SharedSteadiness) -> Option<HttpResponse> {
-        let is_steady = |value @ (_, place, is_empty): &WrittenValue| {
-            let others = shared.get(&(place.clone(), *is_empty));
-            self.steady.contains(value) || others.is_some_and(|types| types.len() >= STEADY_IN)
-        };
-        // A type has to show once that its own reads are steady at all.
-        if self.is_unsteady
-            || self.steady.is_empty() && !self.written.is_empty()
-            || !self.written.iter().all(is_steady)
-        {
+    fn take(&mut self, request: &HttpRequest, steadiness: &Steadiness) -> Option<HttpResponse> {
+        if self.is_unsteady || !self.written.iter().all(|one| steadiness.is_steady(one)) {
             return None;
         }
         let read = self.reads.iter_mut().find(|read| {
@@ -150,16 +185,16 @@ impl Server {
 
     /// For an apply or a destroy. If the worker's latest request was a read that has proven an object to be the run's, the
     /// provider may take it as its read before the write. The server still gets `GET /pets/7` directly before
-    /// `PATCH /pets/7`.
+    /// `PATCH /pets/7`. Only for an object with a lasting id may the reads of others lie in between.
     pub fn offer_only_proof(&self) {
         let worker = &mut *self.worker();
         let has_fresh_proof = worker.proof.is_some() && !worker.repeats.polls;
         worker.repeats.repetitions = 0;
         for read in &mut worker.repeats.reads {
-            read.is_offered = false;
+            read.is_offered = read.shown == Shown::Lasting && !worker.repeats.polls;
         }
         if let Some(latest) = worker.repeats.reads.last_mut() {
-            latest.is_offered = has_fresh_proof;
+            latest.is_offered |= has_fresh_proof;
         }
     }
 
@@ -195,25 +230,19 @@ impl Server {
         let Some(response) = response else {
             return self.forget_reads();
         };
-        let is_own = self.state().objects.iter().any(|object| {
+        let mut state = self.state();
+        let own = state.objects.iter().find(|object| {
             object.is_alive()
                 && object.history.deletion.is_none()
-                && object
-                    .read
-                    .iter()
-                    .any(|read| read.may_lead_to(&request.path))
+                && (object.read.iter()).any(|read| read.may_lead_to(&request.path))
                 && object.paths().any(|path| path == request.path)
         });
-        let mut state = self.state();
-        let repeats = &mut self.worker().repeats;
-        repeats.note_read(request, response, is_own);
-        for (type_name, place, is_empty) in repeats.written.intersection(&repeats.steady) {
-            state
-                .steady
-                .entry((place.clone(), *is_empty))
-                .or_default()
-                .insert(type_name.clone());
-        }
+        let shown = match own {
+            Some(object) if object.has_lasting_id(object.id()) => Shown::Lasting,
+            Some(_) => Shown::Own,
+            None => Shown::Other,
+        };
+        (self.worker().repeats).note_read((request, response), shown, &mut state.steadiness);
     }
 
     /// The earlier response that the provider may take for `request`.
@@ -226,7 +255,7 @@ impl Server {
         if worker.is_cleaning {
             return None;
         }
-        let response = worker.repeats.take(request, &state.steady)?;
+        let response = worker.repeats.take(request, &state.steadiness)?;
         drop(state);
         let exchange = Exchange::new(request, Ok(&response), false);
         worker.traffic.push(exchange.clone());

@@ -42,8 +42,9 @@ impl Server {
     pub(super) fn as_create<'a>(&self, object: &'a Object, sent: &'a Json) -> Create<'a> {
         let (keys, listed) = (&object.possible_keys, object.existing_objects.as_ref());
         let existing = listed.map(|all| all.elements.as_slice());
-        let is_argument =
-            |name: &str| (keys.iter()).any(|key| key.attribute == name && key.value(sent).is_some());
+        let is_argument = |name: &str| {
+            (keys.iter()).any(|key| key.attribute == name && key.value(sent).is_some())
+        };
         Create {
             keys,
             marker: &object.marker,
@@ -117,9 +118,7 @@ impl Server {
         if has_id && !object.may_upsert {
             return Ok(());
         }
-        let verdict = self
-            .as_create(&object, &sent)
-            .check_unique_values();
+        let verdict = self.as_create(&object, &sent).check_unique_values();
         verdict.map_err(|collision| self.note_collision(collision))
     }
 
