@@ -84,9 +84,33 @@ impl Experiment<'_> {
                         .await;
                 }
                 Some(write) => self.note_created(&group, &write).await,
-                None => return,
+                None => match self.without_collision(group) {
+                    Some(rest) => groups.push_front(rest),
+                    None => return,
+                },
             }
         }
+    }
+
+    /// The group for the next create, if its latest was held back because a value may be the key of another object.
+    fn without_collision(&mut self, mut group: Vec<Assignment>) -> Option<Vec<Assignment>> {
+        let blamed = self.context.server.take_collision()?.attributes;
+        let at = group.iter().position(|(path, _)| blamed.contains(path))?;
+        let (path, value) = group.remove(at);
+        if let Some(free) = self.freed_number(&path).filter(|free| *free != value) {
+            self.table.arguments.get_mut(&path)?.value = free.clone();
+            group.push((path, free));
+        }
+        Some(group)
+    }
+
+    /// The number that the server gave the deleted second object, for an argument that an update has ignored.
+    fn freed_number(&self, path: &str) -> Option<Json> {
+        let update = self.table.arguments.get(path)?.update.as_ref()?;
+        let (first, second) = self.table.twin_reads()?;
+        let [first, second] =
+            [first, second].map(|read| body::get(&self.decoded_read(read), path).clone());
+        (update.rejection().is_none() && second.is_number() && second != first).then_some(second)
     }
 
     /// Whether a create's error blames the argument in the same words as its update's did, so that the test value is invalid.
