@@ -92,7 +92,7 @@ start_postgres() {
   install -d -o postgres "$DATA/postgres"
   "${as_postgres[@]}" "$programs/initdb" -D "$DATA/postgres" -A trust -U postgres -E UTF8 --no-sync >&2
   # stop.sh goes by the order of names, so `storage` outlives `server`.
-  spawn storage "${as_postgres[@]}" "$programs/postgres" -D "$DATA/postgres" -F -k '' -h 127.0.0.1 -p $((PORT + 1))
+  spawn storage "${as_postgres[@]}" "$programs/postgres" -D "$DATA/postgres" -F -N 400 -k '' -h 127.0.0.1 -p $((PORT + 1))
   wait_until "$programs/createdb" -h 127.0.0.1 -p $((PORT + 1)) -U postgres "$1"
   export POSTGRES_URL=postgres://postgres@127.0.0.1:$((PORT + 1))/$1
 }

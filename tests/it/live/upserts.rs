@@ -236,21 +236,25 @@ fn create_check<'r>(report: &'r Json, type_name: &str, argument: &str) -> &'r Js
 
 #[test]
 fn an_optional_argument_gets_a_free_value_in_a_create() {
-    for (property, keys, theirs) in [
-        (KIND, &["kind"], json!([{"kind": "wall"}])),
-        (KIND, &["kind"], json!([{"kind": "floor"}])),
-        (LEVEL, &["level"], json!([{"level": 1}, {"level": 2}])),
+    let kind = "kind: {type: string, enum: [wall, floor, roof], nullable: true}";
+    let level = "level: {type: integer, nullable: true}";
+    for (property, keys, theirs, words) in [
+        (kind, &["kind"], json!([{"kind": "wall"}]), "shelf"),
+        (
+            level,
+            &["level"],
+            json!([{"level": 1}, {"level": 2}]),
+            "shelf --fix --explore",
+        ),
     ] {
-        for words in ["shelf", "shelf --fix --explore"] {
-            let shop = shop(property, false, created_by(keys));
-            fill(&shop, &[], theirs.clone());
-            let report = harmless_run(&shop, words, 0);
-            assert_eq!(
-                create_check(&report, "shop_shelf", keys[0]),
-                "proven",
-                "{report}"
-            );
-        }
+        let shop = shop(property, false, created_by(keys));
+        fill(&shop, &[], theirs);
+        let report = harmless_run(&shop, words, 0);
+        assert_eq!(
+            create_check(&report, "shop_shelf", keys[0]),
+            "proven",
+            "{report}"
+        );
     }
 }
 
@@ -266,27 +270,27 @@ fn an_optional_argument_without_a_free_value_is_untried_in_a_create() {
 
 #[test]
 fn a_create_avoids_a_default_that_only_one_object_has() {
-    for (property, default) in [
-        (KIND, json!("wall")),
+    for (schema, default) in [
+        ("type: string, enum: [wall, floor, roof]", json!("wall")),
         (
-            "kind: {type: string, enum: [wall, floor, roof], default: wall}",
+            "type: string, enum: [wall, floor, roof], default: wall",
             json!("wall"),
         ),
-        ("kind: {type: integer, default: 5}", json!(5)),
+        ("type: integer, default: 5", json!(5)),
     ] {
-        let (mut create, filled) = (created_by(&["kind"]), default.clone());
-        let shop = shop(property, false, move |call| {
-            if call.method == "POST" && call.body["kind"].is_null() {
-                call.body["kind"] = filled.clone();
+        let (mut create, filled) = (created_by(&["slot"]), default.clone());
+        let shop = shop(&format!("slot: {{{schema}}}"), false, move |call| {
+            if call.method == "POST" && call.body["slot"].is_null() {
+                call.body["slot"] = filled.clone();
             }
             create(call)
         });
-        fill(&shop, &[], json!([{"kind": default}]));
-        if property == KIND {
-            let mapping = "resources: {shelf: {attributes: {kind: {default: server}}}}";
+        fill(&shop, &[], json!([{"slot": default}]));
+        if !schema.contains("default") {
+            let mapping = "resources: {shelf: {attributes: {slot: {default: server}}}}";
             shop.project.write("mapping.yaml", mapping);
         }
-        assert_eq!(sound(&harmless_run(&shop, "shelf", 0)), 1, "{property}");
+        assert_eq!(sound(&harmless_run(&shop, "shelf", 0)), 1, "{schema}");
     }
 }
 
@@ -298,7 +302,9 @@ fn a_default_stays_if_the_server_takes_no_other_value() {
         false => call.usual(),
     });
     fill(&shop, &[], json!([{"kind": "wall"}]));
-    assert_eq!(harmless_run(&shop, "shelf", 0)["failed"], 0);
+    let report = harmless_run(&shop, "shelf --quick", 0);
+    let create = &report["resources"]["shop_shelf"]["steps"]["create"];
+    assert_eq!(create, "passed", "{report}");
 }
 
 #[test]

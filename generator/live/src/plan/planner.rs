@@ -184,9 +184,11 @@ impl<'a> Planner<'a> {
     }
 
     fn documents_conflict(&self, plan: &TestPlan) -> bool {
-        let create = &plan.resource.operations.create;
-        let create = (self.document).and_then(|analysis| analysis.documented(create));
-        create.is_some_and(|create| create.responses.iter().any(|one| one.status == "409"))
+        self.document.is_some_and(|analysis| {
+            let create = analysis.documented(&plan.resource.operations.create);
+            let errors = create.map(|one| gen_lower::infer::client_errors(&analysis.api, one));
+            errors.iter().flatten().any(|(status, _)| status == "409")
+        })
     }
 
     /// Drops the references to which the user gives a value. If that is only the create's, a new object proves the update.
