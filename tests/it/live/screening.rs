@@ -163,7 +163,7 @@ fn a_size_that_only_grows_replaces_nothing_and_is_left_to_the_server() {
             }
             _ => {}
         }
-        call.usual()
+        call.with_list_of_vans()
     });
     // The made-up value is too small, which is no reason for `replace`.
     let report = shop.project.json("van --fix", 1);
