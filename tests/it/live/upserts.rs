@@ -308,6 +308,14 @@ fn a_default_stays_if_the_server_takes_no_other_value() {
 }
 
 #[test]
+fn a_list_of_choices_is_no_key() {
+    let property = "sides: {type: array, items: {type: string, enum: [left, right]}}";
+    let shop = shop(property, false, |call| call.usual());
+    fill(&shop, &[], json!([{"sides": ["left"]}]));
+    assert_eq!(harmless_run(&shop, "shelf --quick", 0)["failed"], 0);
+}
+
+#[test]
 fn a_given_value_that_only_one_object_has_needs_evidence() {
     let run = |shop: &Shop, keys: &str, code| {
         fill(shop, &["engine"], json!([{"engine": "mine"}]));

@@ -17,7 +17,7 @@ pub struct PossibleKey {
     pub(super) is_identifier: bool,
     /// Whether it has so few values that objects often share one.
     pub(super) is_common: bool,
-    /// Whether it is an enumeration with several members, so that the test can take another.
+    /// Whether it is one of several members of an enumeration, so that the test can take another.
     pub(super) has_choices: bool,
     /// Whether it is a number or has several choices, and the test has chosen its value.
     pub(super) is_variable: bool,
@@ -45,8 +45,9 @@ impl PossibleKey {
             let sent = one.request_path().pop().unwrap_or_default();
             let is_choice = one.presence == Presence::Constant
                 || (one.validators.iter()).any(|check| matches!(check, Validator::OneOf(_)));
-            let has_choices = choices(one).is_some_and(|all| all.len() > 1);
             let is_number = matches!(one.kind, Kind::Integer | Kind::Number);
+            let is_scalar = is_number || one.kind == Kind::String;
+            let has_choices = is_scalar && choices(one).is_some_and(|all| all.len() > 1);
             let mut identifiers = id::OPAQUE
                 .iter()
                 .chain(id::UNIQUE)
@@ -61,7 +62,7 @@ impl PossibleKey {
                 is_common: is_choice || is_number,
                 has_choices,
                 is_variable: one.sent != Sent::OnUpdate && (has_choices || is_number && !is_choice),
-                is_chosen: has_choices || !is_choice && (is_number || one.kind == Kind::String),
+                is_chosen: has_choices || is_scalar && !is_choice,
                 needs_list: false,
                 default: documented_default(one),
                 is_given: false,
