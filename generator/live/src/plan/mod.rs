@@ -42,7 +42,7 @@ pub use memo::Memo;
 pub use names::{STYLES, TOKEN_LENGTH, name_attribute, random_letters, renamed};
 pub(crate) use permitted::{Listed, Permitted};
 pub use planner::{Learned, Planner};
-pub use possible_keys::{NEEDS_FREE_VALUE, SAMPLE_MARKER};
+pub use possible_keys::{NEEDS_FREE_VALUE, SAMPLE_MARKER, known_default};
 pub use probes::{
     Class, DEEPEST, NEEDS_ALWAYS, NEEDS_SECOND_VALUE, NEEDS_VALUE, Probe, candidates, unsorted,
 };

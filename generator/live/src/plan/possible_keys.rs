@@ -8,7 +8,7 @@
 //! unless an update has stored them first.
 
 use super::{Adjustments, Class, Sampler, TestPlan, arguments, choices};
-use gen_model::model::{Attribute, Presence};
+use gen_model::model::{Attribute, Literal, Presence, Reset};
 use serde_json::Value as Json;
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -119,4 +119,19 @@ fn first_values(sampler: &Sampler, names: &BTreeSet<String>) -> Json {
         }
     }
     values
+}
+
+/// The default that the provider sends, or that the document says the server fills in. A constant has none: a server may
+/// keep one object for each `type`.
+pub fn known_default(attribute: &Attribute) -> Option<Json> {
+    let default = match &attribute.reset {
+        Some(Reset::To(documented)) => documented.as_ref(),
+        _ => attribute.default.as_ref()?,
+    };
+    match default {
+        _ if attribute.presence == Presence::Constant => None,
+        Literal::String(text) => Some(text.as_str().into()),
+        Literal::Number(digits) => digits.parse().ok(),
+        _ => None,
+    }
 }

@@ -2,8 +2,8 @@
 
 use super::keys;
 use crate::body::{self, Member, covers, members, normalised};
-use crate::plan::{TestPlan, choices};
-use gen_model::model::{Attribute, Kind, Literal, Presence, Resource, Sent, Validator};
+use crate::plan::{TestPlan, choices, known_default};
+use gen_model::model::{Kind, Presence, Resource, Sent, Validator};
 use serde_json::Value as Json;
 use tfsdk_conventions::id;
 
@@ -25,7 +25,7 @@ pub struct PossibleKey {
     pub(super) is_chosen: bool,
     /// Whether its made-up value must not be sent unless a list shows those of the other objects.
     pub(super) needs_list: bool,
-    /// The documented default. A constant has none: a server may keep one object for each `type`.
+    /// The value of an object without the argument, if that is known.
     pub(super) default: Option<Json>,
     /// Whether the overrides have chosen its value in the first create.
     pub is_given: bool,
@@ -64,7 +64,7 @@ impl PossibleKey {
                 is_variable: one.sent != Sent::OnUpdate && (has_choices || is_number && !is_choice),
                 is_chosen: has_choices || is_scalar && !is_choice,
                 needs_list: false,
-                default: documented_default(one),
+                default: known_default(one),
                 is_given: false,
                 is_overridden: false,
                 is_shared: false,
@@ -110,14 +110,5 @@ impl PossibleKey {
         let own = (members.iter()).find(|one| self.properties.contains(&one.key()));
         own.map(|one| one.value)
             .filter(|value| !body::is_empty(value))
-    }
-}
-
-fn documented_default(attribute: &Attribute) -> Option<Json> {
-    match attribute.default.as_ref()? {
-        _ if attribute.presence == Presence::Constant => None,
-        Literal::String(text) => Some(text.as_str().into()),
-        Literal::Number(digits) => digits.parse().ok(),
-        _ => None,
     }
 }
