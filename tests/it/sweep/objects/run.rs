@@ -156,7 +156,9 @@ impl Run {
                 self.judge_result(step).map(|()| true)
             }
             Err(Failure::Errors(errors))
-                if had_trouble || removes_recreated(self, step, &plan, &before) =>
+                if had_trouble
+                    || removes_recreated(self, step, &plan, &before)
+                    || spares_new_size(self, step, &planned) =>
             {
                 let text = format!("{errors:?}");
                 require(!text.contains("hunter-"), Kind::SecretShown, || {
@@ -297,6 +299,20 @@ fn removes_recreated(run: &Run, step: &Step, plan: &Plan, pools: &[Pool]) -> boo
     };
     let position = wanted.iter().position(|own| own["name"] == pool.name());
     position.is_none_or(|index| run.is_announced(plan, index, &wanted[index]))
+}
+
+/// Whether the recreated pool still has its new size, which a PUT would have set back although the plan shows no change of it.
+fn spares_new_size(run: &Run, step: &Step, planned: &[Pool]) -> bool {
+    let (Some(Intrusion::Recreate), Some(seen)) = (step.before_apply, planned.first()) else {
+        return false;
+    };
+    let size = &seen.values["size"];
+    let mut wanted = step.pools.iter().flatten();
+    let is_unplanned = wanted.any(|own| own["name"] == seen.name() && own["size"] == *size);
+    let server = run.api.state();
+    let now = server.pool(seen.name());
+    let is_spared = now.is_some_and(|now| now.values["size"] != *size);
+    run.draw.update == Update::Put && is_unplanned && is_spared
 }
 
 pub async fn run(draw: &Draw, steps: &[Step], mut transcript: Transcript) -> Result<(), Fault> {
