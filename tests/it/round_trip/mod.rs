@@ -45,3 +45,11 @@ async fn an_element_does_not_get_the_zero_of_a_similar_one_that_is_removed() {
     let is_verbose = false;
     assert_eq!(run::run(314_243_324, is_verbose).await, Ok(()));
 }
+
+#[tokio::test]
+async fn a_variant_is_not_taken_for_an_unknown_kind_of_its_rival() {
+    let is_verbose = false;
+    for seed in [314_243_046, 419_241_700] {
+        assert_eq!(run::run(seed, is_verbose).await, Ok(()));
+    }
+}

@@ -27,6 +27,7 @@ pub(crate) fn matching(attributes: &[Attribute], json: &Json) -> Vec<&'static st
     }
     if fitting.len() > 1 {
         drop_mistyped(&mut fitting, json);
+        drop_unmatched_unions(&mut fitting, json);
     }
     Vec::from_iter(fitting.iter().map(|variant| variant.name))
 }
@@ -40,6 +41,22 @@ fn drop_mistyped(variants: &mut Vec<&Attribute>, json: &Json) {
         let refused = refused(variant.kind.members(), json);
         !refused.iter().any(|name| taken.contains(name))
     });
+}
+
+/// Drops each variant that is a union of which nothing matches, if another declares every property. So `{"trim": "a"}` is
+/// a variant with `trim`, and not an unknown kind of one that requires `trim` beside its own variants.
+fn drop_unmatched_unions(variants: &mut Vec<&Attribute>, json: &Json) {
+    let is_unmatched = |variant: &Attribute| {
+        let members = variant.kind.members();
+        members.iter().any(Attribute::is_form) && matching(members, json).is_empty()
+    };
+    let declares_all = |variant: &Attribute| {
+        let others = rest(variant.kind.members(), json);
+        others.as_object().is_some_and(|others| others.is_empty())
+    };
+    if (variants.iter()).any(|one| declares_all(one) && !is_unmatched(one)) {
+        variants.retain(|one| !is_unmatched(one));
+    }
 }
 
 /// The properties of the object `json` that have another type than `members` declare, or a value outside their enum.
