@@ -13,7 +13,7 @@ fn validating(properties: &str, error: &'static str, is_valid: fn(&Json) -> bool
         }
         match call.method {
             "POST" | "PATCH" if !is_valid(&van) => (400, json!({"errors": [error]})),
-            _ => call.usual(),
+            _ => call.with_list_of_vans(),
         }
     })
 }
