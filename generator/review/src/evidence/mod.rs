@@ -189,13 +189,10 @@ impl<'a> Document<'a> {
                     expression::add(self, managed.resource, &key, &mut row);
                     rows.push(row);
                 }
-                About::Result(_) | About::Scope | About::Nothing => {
-                    let is_gone = row.label == Label::Gone;
-                    rows.push(row);
-                    if is_gone {
-                        rows.extend(bodies.states(self.api));
-                    }
+                _ if row.label == Label::Gone => {
+                    rows.extend(beside_states(row, bodies.states(self.api)));
                 }
+                About::Result(_) | About::Scope | About::Nothing => rows.push(row),
             }
         }
         rows.extend(self.dropped(managed, &bodies));
@@ -277,4 +274,12 @@ impl<'a> Document<'a> {
 
 fn text_of<'t>(node: &'t Tree, key: &str) -> &'t str {
     node.get(key).and_then(Tree::as_str).unwrap_or_default()
+}
+
+/// What counts as deleted is worth a line, even if usual, beside values that may mean the same.
+fn beside_states(mut gone: Row, states: Option<Row>) -> impl Iterator<Item = Row> {
+    if states.is_some() {
+        gone.weight = Weight::Line;
+    }
+    std::iter::once(gone).chain(states)
 }

@@ -14,6 +14,7 @@ fn a_sheet_has_each_decision_beside_its_evidence() {
             "destroy  DELETE /depots/{id} \"Close a depot\"\n  > A closed depot can still be read for 30 days.\n",
             "  not sent: query parameter purge; boolean\n    > Erases the depot at once.\n",
             "request example also has > {\"kind\":\"cold\"}",
+            "deleted  removed from state on 404 or 410\n",
             "status   the API returns phase (open, shut), which may show",
             "string in the create, integer in the read",
             "    > In square metres, such as \"200m2\".\n",
@@ -37,7 +38,9 @@ fn a_sheet_begins_with_its_questions_and_with_what_can_destroy_data() {
     let labels = rows.lines().filter(|line| !line.starts_with(' '));
     let mut labels = Vec::from_iter(labels.filter_map(|line| line.split(' ').next()));
     labels.dedup();
-    let first = ["question", "replace", "destroy", "clear", "status"];
+    let first = [
+        "question", "replace", "destroy", "clear", "deleted", "status",
+    ];
     assert_eq!(labels[..first.len()], first, "{sheet}");
 }
 
@@ -63,7 +66,9 @@ fn a_brief_sheet_quotes_a_passage_once_and_no_empty_description() {
 
 #[test]
 fn only_a_full_sheet_has_what_is_usual() {
-    let project = Project::new(&edited(DEPOTS, "Close a depot", "Deletes the depot."));
+    let without_status = DEPOTS.replace("phase", "colour");
+    let document = edited(&without_status, "Close a depot", "Deletes the depot.");
+    let project = Project::new(&document);
     let [brief, full] = ["review depot", "review depot --full"].map(|words| project.text(words));
     for usual in [
         "\"Deletes the depot.\"",
