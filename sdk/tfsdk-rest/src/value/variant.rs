@@ -43,20 +43,30 @@ fn drop_mistyped(variants: &mut Vec<&Attribute>, json: &Json) {
     });
 }
 
-/// Drops each variant that is a union of which nothing matches, if another declares every property. So `{"trim": "a"}` is
-/// a variant with `trim`, and not an unknown kind of one that requires `trim` beside its own variants.
+/// Drops each variant that is a union of which nothing matches, if another accounts better for the properties. So
+/// `{"trim": "a", "size": 1}` is a variant with both, and not an unknown kind of one that requires `trim` beside its own variants.
 fn drop_unmatched_unions(variants: &mut Vec<&Attribute>, json: &Json) {
     let is_unmatched = |variant: &Attribute| {
         let members = variant.kind.members();
         members.iter().any(Attribute::is_form) && matching(members, json).is_empty()
     };
-    let declares_all = |variant: &Attribute| {
-        let others = rest(variant.kind.members(), json);
-        others.as_object().is_some_and(|others| others.is_empty())
+    let rivals = Vec::from_iter(variants.iter().copied().filter(|one| !is_unmatched(one)));
+    variants.retain(|one| {
+        !is_unmatched(one) || !rivals.iter().any(|rival| declares_more(rival, one, json))
+    });
+}
+
+/// Whether `variant` declares every property of `json`, or all that `other` declares and one more.
+fn declares_more(variant: &Attribute, other: &Attribute, json: &Json) -> bool {
+    let undeclared = |one: &Attribute| {
+        let others = rest(one.kind.members(), json);
+        let others = others.as_object()?;
+        Some(BTreeSet::from_iter(others.keys().cloned()))
     };
-    if (variants.iter()).any(|one| declares_all(one) && !is_unmatched(one)) {
-        variants.retain(|one| !is_unmatched(one));
-    }
+    let (Some(own), Some(theirs)) = (undeclared(variant), undeclared(other)) else {
+        return false;
+    };
+    own.is_empty() || own.len() < theirs.len() && own.is_subset(&theirs)
 }
 
 /// The properties of the object `json` that have another type than `members` declare, or a value outside their enum.
