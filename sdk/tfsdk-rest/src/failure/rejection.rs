@@ -11,8 +11,9 @@ pub(crate) struct Rejection {
     words: BTreeSet<String>,
     /// Those of its clauses that say that requests cannot have a property.
     refused: BTreeSet<String>,
+    /// The names of which a clause says nothing but that the request lacks them.
+    demanded: BTreeSet<String>,
     reports_absence: bool,
-    reports_lack: bool,
 }
 
 /// The folded phrases by which a server refuses a property, whatever its value.
@@ -27,6 +28,13 @@ const FINAL_REFUSALS: &str = "notallowed notpermitted cannotbeset";
 /// With these, a clause is about the circumstances, as in "settings cannot be changed while a backup is running".
 const CONDITIONS: &str = "because during if unless until when while";
 
+/// The words by which a server says that a request lacks a property.
+const LACKS: &str = "blank empty missing null present provided required specified";
+
+/// The words around them that neither name a property nor qualify one.
+const FILLERS: &str = "a argument attribute be body but can cannot field fields is key may must not parameter \
+    property should t the this value was";
+
 /// Ordinary words end with shorter names, as "invalid" does with `id`.
 const MIN_DISTINCTIVE_NAME: usize = 8;
 
@@ -34,8 +42,8 @@ const MIN_DISTINCTIVE_NAME: usize = 8;
 pub(super) static NONE: Rejection = Rejection {
     words: BTreeSet::new(),
     refused: BTreeSet::new(),
+    demanded: BTreeSet::new(),
     reports_absence: false,
-    reports_lack: false,
 };
 
 impl Rejection {
@@ -45,8 +53,10 @@ impl Rejection {
         let explanation = fold(explanation);
         Self {
             words: words(message).collect(),
-            reports_lack: words(message)
-                .any(|word| is_listed(&word, "required missing blank empty must")),
+            demanded: message
+                .split([';', ',', '\n'])
+                .filter_map(demanded_by)
+                .collect(),
             refused: clauses
                 .filter(|one| is_refusal(one))
                 .flat_map(words)
@@ -75,7 +85,7 @@ impl Rejection {
 
     /// Whether it says that a request must have the property `name`, as in "`password` is required".
     pub(crate) fn demands(&self, name: &str) -> bool {
-        self.reports_lack && self.mentions(name)
+        self.demanded.contains(&fold(name))
     }
 
     /// Whether the response says that something does not exist.
@@ -87,6 +97,20 @@ impl Rejection {
 fn words(text: &str) -> impl Iterator<Item = String> {
     let is_separator = |sign: char| !sign.is_alphanumeric() && !matches!(sign, '_' | '-');
     text.split(is_separator).map(fold)
+}
+
+/// `password` in "Invalid user: password is required". With any further word, as in "current password is required",
+/// the server may mean another property, or a proof of identity.
+fn demanded_by(clause: &str) -> Option<String> {
+    let after_colons = clause.match_indices(':').map(|(at, _)| &clause[at..]);
+    std::iter::once(clause).chain(after_colons).find_map(|end| {
+        let telling = words(end).filter(|word| !word.is_empty() && !is_listed(word, FILLERS));
+        let (lacks, mut names): (Vec<_>, Vec<_>) = telling.partition(|word| is_listed(word, LACKS));
+        match (lacks.len(), names.len()) {
+            (1.., 1) => names.pop(),
+            _ => None,
+        }
+    })
 }
 
 fn is_refusal(clause: &str) -> bool {
@@ -117,6 +141,27 @@ mod tests {
         ] {
             let rejection = Rejection::new(message, "");
             assert_eq!(rejection.refuses("closes"), is_refused, "{message}");
+        }
+    }
+
+    #[test]
+    fn only_a_clause_about_nothing_else_demands_a_property() {
+        for (message, is_demanded) in [
+            ("password is required", true),
+            ("Validation failed: Password can't be blank", true),
+            ("body.password: Field required", true),
+            ("password: This field is required.", true),
+            ("'password' is a required property", true),
+            ("name is too long, missing field `password`", true),
+            ("Current password is required", false),
+            ("password is required to change the email", false),
+            ("password confirmation is missing", false),
+            ("password: the old password is required", false),
+            ("you must enter your password", false),
+            ("password is too old; email is required", false),
+        ] {
+            let rejection = Rejection::new(message, "");
+            assert_eq!(rejection.demands("password"), is_demanded, "{message}");
         }
     }
 
