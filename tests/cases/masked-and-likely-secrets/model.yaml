@@ -188,6 +188,22 @@ resources:
           because: an update of the object may change it
         - rule: sensitive.suspected
           because: 'it is called a key, and does not seem to be an identifier; `sensitive: false` shows it'
+      relay_primary_key:
+        wire: relay_primary_key
+        kind: string
+        presence: computed
+        plan: changes_on_update
+        sent: always
+        returned: always
+        sensitive: true
+        equality: exact
+        reasons:
+        - rule: presence.answer_only
+          because: no request accepts it
+        - rule: plan.volatile
+          because: an update of the object may change it
+        - rule: sensitive.suspected
+          because: 'it is called a key, and does not seem to be an identifier; `sensitive: false` shows it'
       routing_key:
         wire: routing_key
         kind: string
@@ -316,7 +332,7 @@ resources:
     - rule: read.get_item
       because: '`GET /lamps/{id}` scores 10: GET on the item (10)'
     - rule: update.covers_create
-      because: '`PUT /lamps/{id}` scores 8: PUT on the item with 17 of the create''s 17 fields (8)'
+      because: '`PUT /lamps/{id}` scores 8: PUT on the item with 18 of the create''s 18 fields (8)'
     - rule: delete.item
       because: '`DELETE /lamps/{id}` scores 10: DELETE on the item (10)'
     - rule: name.noun

@@ -23,6 +23,7 @@ components:
         dsn: {type: [string, "null"], example: "<redacted>"}
         primary_key: {type: string, readOnly: true}
         secondary_key: {type: string, readOnly: true}
+        relay_primary_key: {type: string, readOnly: true}
         sas_url: {type: string, readOnly: true}
         routing_key: {type: [string, "null"]}
         tokens: {type: [array, "null"], items: {type: string}}

@@ -73,9 +73,9 @@ fn is_key(place: Place<'_>, words: &[String]) -> bool {
         return false;
     }
     match words {
-        // Credentials come in pairs, so that one can be rotated. A table has only one key.
+        // Credentials are generated, or come in pairs. Users choose the one key of a table.
         [.., kind, _] if kind == "primary" => {
-            place.has_sibling(&place.name.replace("primary", "secondary"))
+            place.is_generated || place.has_sibling(&place.name.replace("primary", "secondary"))
         }
         [.., kind, _] => !is_listed(kind, OTHER_KEYS) && !names_type(place.types, kind),
         // A bare `key` that reads return names a value or an object.

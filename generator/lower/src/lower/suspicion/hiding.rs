@@ -14,8 +14,8 @@ use crate::lower::decided::{self, Aspect};
 use crate::lower::overrides::renaming;
 use crate::mapping::ResourceMapping;
 use crate::model::{
-    Attribute, AttributeMap, Attributes, DataSource, Fact, Lookup, Provider, Reason, Resource,
-    import_names,
+    Attribute, AttributeMap, Attributes, DataSource, Fact, Lookup, Presence, Provider, Reason,
+    Resource, import_names,
 };
 use tfsdk_conventions::fold;
 
@@ -168,15 +168,16 @@ impl<'a> Hider<'a> {
             return None;
         }
         let address = format!("{}{name}", object.prefix);
+        let in_resource = object.in_resource.and_then(|all| all.get(name));
         let place = Place {
             name,
             attribute,
             siblings: object.members,
             owner: object.owner,
             is_nested: !object.prefix.is_empty(),
+            is_generated: in_resource.unwrap_or(attribute).presence == Presence::Computed,
             types: &self.types,
         };
-        let in_resource = object.in_resource.and_then(|all| all.get(name));
         let verdict = self.verdict(place, &address, in_resource);
         let members = match &verdict {
             Some(reason) if reason.is(Fact::SuspectedSecret) => None,

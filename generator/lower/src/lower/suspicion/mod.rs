@@ -36,6 +36,8 @@ pub struct Place<'a> {
     /// The name of the attribute around it, or else of the type.
     pub owner: &'a str,
     pub is_nested: bool,
+    /// Whether only the server sets it. A data source's attribute is judged by that of its resource.
+    pub is_generated: bool,
     /// The names of the API's types, without the provider's prefix.
     pub types: &'a [&'a str],
 }
