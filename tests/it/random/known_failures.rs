@@ -7,7 +7,6 @@
 //!
 //! | Test | Seeds | What happens |
 //! | --- | --- | --- |
-//! | `sweep` | 419241871 | The removal of a list that only a follow-up request sets, and no read shows, warns that it was not sent |
 //! | `sweep::whole::relay` | 314243987 | A removal is needlessly sent in a second way |
 
 use crate::convergence::sequences::server::{Behaviour, Omitted};

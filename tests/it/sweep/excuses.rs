@@ -8,6 +8,8 @@ use super::steps::{Step, Transition};
 pub enum Excuse {
     /// No request removes a create-only value, and a replacement would destroy an object that releases have kept.
     CreateOnlyRemoved,
+    /// The request for a value that no read shows would be empty without it, and the mapping has no way to clear it.
+    FollowUpValueRemoved,
     /// An import shows no value for a secret and the configuration lacks it, so a write of its object may clear it.
     UnreadAfterImport,
     /// An import finds the members of others in a removed subset that is not computed, and the plan resets them.
@@ -37,6 +39,7 @@ impl Excuse {
     /// Their shares of the draws that may warn.
     pub const WEIGHTS: &[(Self, u64)] = &[
         (Self::CreateOnlyRemoved, 6),
+        (Self::FollowUpValueRemoved, 1),
         (Self::UnreadAfterImport, 4),
         (Self::UnprovenAfterImport, 1),
         (Self::UnchangedVersion, 3),
@@ -79,6 +82,15 @@ pub fn excuses(draw: &Draw, transition: &Transition) -> Vec<(Excuse, usize)> {
             (
                 Excuse::CreateOnlyRemoved,
                 is_create_only && was_set && !is_set && *step != Step::Create,
+            ),
+            (
+                Excuse::FollowUpValueRemoved,
+                field.has(Key::Then)
+                    && field.shown == Shown::Omitted
+                    && !field.is_write_only()
+                    && !field.has_any(&[Key::SendNull, Key::SendEmpty])
+                    && before.is_set[index]
+                    && !is_set,
             ),
             (
                 Excuse::UnreadAfterImport,

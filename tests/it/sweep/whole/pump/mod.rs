@@ -229,15 +229,24 @@ impl Run<'_> {
         self.interfere();
         let (theirs, mut expected) = (self.stored(), wanted.clone());
         if wanted.host == before.host {
-            expected.host = theirs.host;
+            expected.host = theirs.host.clone();
         }
-        if wanted.power == before.power && theirs.power != before.power {
+        let is_power_contested = wanted.power == before.power && theirs.power != before.power;
+        if is_power_contested {
             expected.power = match self.shape.update {
                 Update::StoppingPut => self.shape.powers().remove(0),
-                _ => theirs.power,
+                _ => theirs.power.clone(),
             };
         }
-        self.terraform.apply(planned).await?.succeeded()?;
+        let outcome = self.terraform.apply(planned).await?;
+        // The `PUT` has the configured `motor` as a whole.
+        let would_undo =
+            is_power_contested && self.shape.is_nested && self.shape.update == Update::PutWithPower;
+        if would_undo && outcome.has_stopped_for_change() {
+            expected = theirs;
+        } else {
+            outcome.succeeded()?;
+        }
         self.require_stored(&expected, Kind::ForeignValueOverwritten)?;
         self.reach(&wanted).await
     }

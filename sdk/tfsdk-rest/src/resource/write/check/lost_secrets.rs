@@ -315,7 +315,7 @@ fn with_advice_for_undeclared(write: Write<'_>, failure: Failure) -> Failure {
 
 fn reason(loss: &Loss) -> String {
     let object = match loss.is_foreign {
-        true => "sends back an element that this resource does not manage",
+        true => "sends back a part of the object that this resource does not manage",
         false => "replaces the object",
     };
     let problem = match loss.cause {
@@ -342,7 +342,7 @@ fn way_on(loss: &Loss) -> String {
         Cause::SetApart => format!("Change `{}` in the same apply, or make this change outside Terraform.", loss.address),
         Cause::Unimported => format!("Configure `{}` with the value that the object has, or with \"\" if it has none.", loss.address),
         _ if loss.is_foreign => {
-            "Make this change outside Terraform, or manage that element with its secret in the same resource.".to_owned()
+            "Make this change outside Terraform. If the secret is in an element, you can instead manage that with its secret.".to_owned()
         }
         _ if loss.address.is_empty() || loss.cause == Cause::Dropped => "Make this change outside Terraform.".to_owned(),
         _ => format!(

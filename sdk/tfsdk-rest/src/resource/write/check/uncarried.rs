@@ -19,6 +19,7 @@ use crate::failure::Failure;
 use crate::resource::write::follow_ups::follow_ups;
 use crate::resource::write::{self, DESCEND, SKIP_MEMBERS, is_unreadable};
 use crate::resource::{RestResource, switches};
+use crate::value::member;
 use crate::value::secrets::may_be_secret;
 use crate::wire::request::{Decision, Phase, address, misses_change};
 use tfsdk::{AttributePath, Diagnostics};
@@ -85,10 +86,24 @@ pub(crate) fn warn_of_uncarried(
                 .any(|entry| write::had(declaration, entry, chain))
     };
     for chain in uncarried_changes(resource, decision, is_accounted_for) {
-        let detail = "The state has the planned value, but no request had it, and no read shows it. Set it outside \
-                      Terraform, or report this to the provider's maintainer.";
-        warn(&chain, "was not sent to the API", detail, diagnostics);
+        warn_of_unsent(&chain, decision, diagnostics);
     }
+}
+
+fn warn_of_unsent(chain: &[&Attribute], decision: &Decision, diagnostics: &mut Diagnostics) {
+    let is_removed = member(decision.wanted(), chain[0].name).is_null();
+    let (problem, detail) = match is_removed {
+        true => (
+            "was not removed from the API",
+            "The state no longer has it, but no request can clear it. Remove it outside Terraform.",
+        ),
+        false => (
+            "was not sent to the API",
+            "The state has the planned value, but no request had it, and no read shows it. Set it outside \
+             Terraform, or report this to the provider's maintainer.",
+        ),
+    };
+    warn(chain, problem, detail, diagnostics);
 }
 
 /// Whether the read after the write would reveal that the value was not sent.
