@@ -37,12 +37,11 @@ impl Context<'_> {
             data_sources,
             ..without_types(full_model)
         };
-        let waits = model
-            .resources
-            .values_mut()
-            .flat_map(|one| &mut one.waiting.waits);
-        for wait in waits.filter(|_| is_local(&self.url)) {
-            wait.every.get_or_insert(LOCAL_POLL);
+        if is_local(&self.url) {
+            let resources = model.resources.values_mut();
+            for wait in resources.flat_map(|one| &mut one.waiting.waits) {
+                wait.every.get_or_insert(LOCAL_POLL);
+            }
         }
         model
     }

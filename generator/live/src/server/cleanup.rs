@@ -195,8 +195,10 @@ impl Server {
     fn as_created(&self, index: usize, object: &Object) -> Option<Json> {
         let is_untouched =
             object.history.accepted.is_none() && !self.state().sent_deletes.contains(&index);
-        let is_known = is_untouched && object.has_lasting_id(object.id());
-        object.history.standing().filter(|_| is_known).cloned()
+        if !is_untouched || !object.has_lasting_id(object.id()) {
+            return None;
+        }
+        object.history.standing().cloned()
     }
 
     /// Puts the error of the object's latest read before `reason`.

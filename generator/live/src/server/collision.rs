@@ -104,7 +104,7 @@ impl<'a> Create<'a> {
             .into_iter()
             .filter(|(key, _)| key.is_identifier || self.decides(key) && !is_distinct);
         if self.existing.is_none() {
-            let suspect = suspects.next().filter(|_| !is_distinct);
+            let suspect = if is_distinct { None } else { suspects.next() };
             return refuse(
                 Doubt::Unlisted,
                 UNLISTED,
@@ -248,12 +248,14 @@ impl<'a> Create<'a> {
     /// A made-up value that the server may go by, in a collection without a list. If an update could give it to an object of
     /// the run, it is no key, or no other object has it.
     fn unverified_key(&self) -> Option<KeyValue<'a>> {
+        if !self.has_assigned_id {
+            return None;
+        }
         let is_unverified = |one: &KeyValue| {
             let mut own = self.evidence.created.iter().chain(&self.evidence.updated);
             one.0.needs_list && !self.is_own(one.1) && !own.any(|values| has(values, *one))
         };
-        let mut values = self.values().into_iter();
-        values.find(is_unverified).filter(|_| self.has_assigned_id)
+        self.values().into_iter().find(is_unverified)
     }
 
     /// The request's values, other than defaults. That of an enumeration counts in a documented upsert.
