@@ -41,7 +41,10 @@ resources:
   result_storage: /admin/storage
   saved_search: {at: /saved_searches, create: PUT /saved_searches/}
   variable: /variables
-  work_pool: /work_pools
+  work_pool:
+    at: /work_pools
+    # The document allows null, for which the server returns 500 and 409.
+    attributes: {base_job_template: {default: "{}"}, storage_configuration: {clear: send_empty}}
   work_pool_queue:
     at: /work_pools/{work_pool_name}/queues
     attributes: {name: {replace: true}, priority: {default: server}}

@@ -40,6 +40,7 @@ const DEPLOYMENT: Object = Object {
     base: r#"
   flow_id = pf_flow.parent.id
   name    = "nightly"
+  labels  = { team = "ops" }
 "#,
     changes: &[
         r#"
@@ -81,10 +82,12 @@ const LIMITED: Object = Object {
     base: r#"
   flow_id = pf_flow.parent.id
   name    = "limited"
+  labels  = { team = "ops" }
 "#,
     changes: &["global_concurrency_limit_id = pf_global_concurrency_limit.parent.id"],
     read: "/api/deployments/{id}",
-    unseen: &["global_concurrency_limit_id"],
+    // That update also takes the server's own labels out of the state.
+    unseen: &["global_concurrency_limit_id", "labels"],
     remove: &[],
     ..Object::USUAL
 };
@@ -126,6 +129,7 @@ const FLOW_RUN: Object = Object {
     base: r#"
   flow_id = pf_flow.parent.id
   name    = "first"
+  labels  = { team = "ops" }
 "#,
     changes: &[r#"
   name               = "second"
@@ -178,6 +182,7 @@ const TASK_RUN: Object = Object {
   name        = "first"
   task_key    = "load"
   dynamic_key = "0"
+  labels      = { team = "ops" }
 "#,
     changes: &[r#"name = "second""#],
     replaced: Some(
