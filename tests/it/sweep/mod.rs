@@ -20,7 +20,7 @@ mod expressions;
 mod gate;
 mod generated;
 mod inferred;
-mod judge;
+pub mod judge;
 mod key_lists;
 mod keys;
 mod mapping;

@@ -1,11 +1,12 @@
 //! The events of a sequence. After each, one plan and apply must bring the server to the configuration.
 
 use super::declared;
-use super::meanings::{GRADE, Rewrite};
+use super::meanings::{GRADE, Rewrite, SHELF};
 use super::run::{Run, subjects};
 use super::server::{ADDED, UNDOCUMENTED, now};
 use crate::convergence::{WIDGET, expect_no_drift, start};
 use crate::random::known_failures::Known;
+use crate::sweep::judge::is_stop_for_change;
 use serde_json::{Value as Json, json};
 use tfsdk_testing::{Action, Failure, Message};
 
@@ -234,9 +235,13 @@ impl Run<'_> {
         let plan = self.plan().await;
         self.server().loses_response = true;
         if let Err(failure) = self.apply(&plan).await {
+            // Before the retry, a read shows what the server has added to the first attempt, as if someone else had.
+            let adds_values = self.server().behaviour.fills || !self.config[SHELF].is_null();
+            let text = failure.to_string();
+            let has_stopped = adds_values && is_stop_for_change(&text);
             assert!(
-                failure.to_string().contains("the worker has died"),
-                "{failure}"
+                has_stopped || text.contains("the worker has died"),
+                "{text}"
             );
             self.is_unwritten = true;
             self.restore_filled();
