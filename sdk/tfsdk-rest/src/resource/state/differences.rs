@@ -24,7 +24,7 @@ use crate::resource::update::unconfirmed;
 use crate::resource::wrappers::default_values::differs_only_in_ignored;
 use crate::resource::{members, write};
 use crate::value::secrets::{mask, may_be_secret};
-use crate::value::{Misfit, Resemblance, declared, is_zero};
+use crate::value::{Misfit, Resemblance, changed, declared, is_zero, member};
 use crate::wire::request::{Content, Phase};
 use tfsdk::{Diagnostics, Severity, Step, Value};
 
@@ -52,6 +52,9 @@ pub(super) fn severity(
     }
     match difference.significance {
         Significance::Normalisation => None,
+        Significance::Contradiction if is_kept_change_of_others(written, difference, stored) => {
+            Some(Severity::Warning)
+        }
         Significance::Contradiction if is_shown(written, difference, stored) => {
             Some(Severity::Error)
         }
@@ -63,6 +66,25 @@ fn misfit_at<'a>(difference: &Difference, misfits: &'a [Misfit]) -> Option<&'a M
     let path = &difference.path;
     let mut nested = misfits.iter().filter(|one| !one.path.is_root());
     nested.find(|one| path.starts_with(&one.path) || one.path.starts_with(path))
+}
+
+/// Whether the argument is as planned, except for what someone else has set since the plan, and the requests have kept.
+/// The comparison takes an element of a set with such a member for another element.
+fn is_kept_change_of_others(written: Written<'_>, difference: &Difference, stored: &Value) -> bool {
+    let chain = observations::chain(written.resource.declaration, &difference.path);
+    let theirs = written
+        .exchange
+        .concurrent_changes()
+        .unconfigured()
+        .cloned();
+    let (Some(argument), Some(theirs)) = (chain.first(), theirs) else {
+        return false;
+    };
+    let mut sent = written.content.plan.clone();
+    theirs.put_into(&mut sent);
+    let [planned, sent, stored] =
+        [written.content.plan, &sent, stored].map(|object| member(object, argument.name));
+    changed(argument, sent, planned) && !changed(argument, stored, sent)
 }
 
 /// Whether responses show the value at all.
