@@ -7,6 +7,7 @@ use crate::sample::Sampler;
 use crate::schema::Schema;
 use serde_json::Value;
 use std::collections::BTreeMap;
+use tfsdk_conventions::{id, stamp};
 
 /// Differs from the serials of all objects, so that its samples do too.
 const SERIAL: u64 = 7;
@@ -101,6 +102,8 @@ impl Search<'_> {
             let pointer = format!("{outer}/{name}");
             match stored.get(name) {
                 _ if written.is_read_only() || shown.flag("writeOnly") => {}
+                // Documents often forget `readOnly` on a timestamp.
+                None if stamp::is_of_server(name) || id::is_creation_time(name) => {}
                 Some(inner @ Value::Object(_)) => self.object([&written, &shown], inner, &pointer),
                 Some(Value::Array(list)) => {
                     self.element([&written.items(), &shown.items()], list, name, pointer)

@@ -115,17 +115,32 @@ fn blocks_and_derived_attributes_are_tested_as_terraform_sees_them() {
 
 #[test]
 fn an_update_that_erases_a_value_of_others_fails() {
-    let json = crate::convergence::api::document("put", json!({"theme": {"type": "string"}}));
+    assert_eq!(failed_step_without("theme", Body::ByMethod), None);
+    assert_eq!(
+        failed_step_without("theme", Body::Changed).as_deref(),
+        Some("others")
+    );
+}
+
+#[test]
+fn a_timestamp_is_no_value_of_others() {
+    assert_eq!(
+        failed_step_without("creation_timestamp", Body::Changed),
+        None
+    );
+}
+
+/// For a `PUT` with `body`, of a resource that ignores `property`.
+fn failed_step_without(property: &str, body: Body) -> Option<String> {
+    let json = crate::convergence::api::document("put", json!({property: {"type": "string"}}));
     let document = Document::new(json.clone()).expect("a document");
-    let mapping = "resources: {widget: {attributes: {theme: {ignore: true}}}}";
-    for (body, failed) in [(Body::ByMethod, None), (Body::Changed, Some("others"))] {
-        let mut model = model_of(json.to_string(), Some(mapping.to_owned()), "acme");
-        let cases = view::cases(&model);
-        let checks = view::checks(&model, &cases);
-        let widget = model.resources.get_mut("acme_widget").expect("a widget");
-        widget.operations.update.as_mut().expect("an update").body = body;
-        let target = Target::Declaration(declared::provider(&model));
-        let report = Test::new(&cases, &checks, "acme_widget", LIMIT).on_mock(&document, target);
-        assert_eq!(report.failure().map(|(step, _)| step).as_deref(), failed);
-    }
+    let mapping = json!({"resources": {"widget": {"attributes": {property: {"ignore": true}}}}});
+    let mut model = model_of(json.to_string(), Some(mapping.to_string()), "acme");
+    let cases = view::cases(&model);
+    let checks = view::checks(&model, &cases);
+    let widget = model.resources.get_mut("acme_widget").expect("a widget");
+    widget.operations.update.as_mut().expect("an update").body = body;
+    let target = Target::Declaration(declared::provider(&model));
+    let report = Test::new(&cases, &checks, "acme_widget", LIMIT).on_mock(&document, target);
+    report.failure().map(|(step, _)| step)
 }
