@@ -54,7 +54,9 @@ impl Rejection {
         Self {
             words: words(message).collect(),
             demanded: message
-                .split([';', ',', '\n'])
+                .split([';', '\n'])
+                .filter(|one| !states_circumstance(one))
+                .flat_map(|one| one.split(','))
                 .filter_map(demanded_by)
                 .collect(),
             refused: clauses
@@ -97,6 +99,11 @@ impl Rejection {
 fn words(text: &str) -> impl Iterator<Item = String> {
     let is_separator = |sign: char| !sign.is_alphanumeric() && !matches!(sign, '_' | '-');
     text.split(is_separator).map(fold)
+}
+
+/// As "To change the email, password is required" does, which asks for a proof of identity.
+fn states_circumstance(clause: &str) -> bool {
+    words(clause).any(|word| is_listed(&word, CONDITIONS) || is_listed(&word, "before for to"))
 }
 
 /// `password` in "Invalid user: password is required". With any further word, as in "current password is required",
@@ -155,6 +162,9 @@ mod tests {
             ("name is too long, missing field `password`", true),
             ("Current password is required", false),
             ("password is required to change the email", false),
+            ("To change the email, password is required", false),
+            ("For this change: password is required", false),
+            ("If the email changes, password is required", false),
             ("password confirmation is missing", false),
             ("password: the old password is required", false),
             ("you must enter your password", false),
