@@ -102,8 +102,7 @@ impl Search<'_> {
             let pointer = format!("{outer}/{name}");
             match stored.get(name) {
                 _ if written.is_read_only() || shown.flag("writeOnly") => {}
-                // Documents often forget `readOnly` on a timestamp.
-                None if stamp::is_of_server(name) || id::is_creation_time(name) => {}
+                None if is_set_by_server(name, &written) => {}
                 Some(inner @ Value::Object(_)) => self.object([&written, &shown], inner, &pointer),
                 Some(Value::Array(list)) => {
                     self.element([&written.items(), &shown.items()], list, name, pointer)
@@ -159,6 +158,13 @@ impl Search<'_> {
             });
         }
     }
+}
+
+/// Whether a property without `readOnly` is read-only all the same: by its name, as `updated_at`, or by its description.
+fn is_set_by_server(name: &str, schema: &Schema) -> bool {
+    stamp::is_of_server(name)
+        || id::is_creation_time(name)
+        || schema.flag("x-mock-called-read-only")
 }
 
 /// A string or a number that the server does not choose.

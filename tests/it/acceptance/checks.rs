@@ -2,9 +2,9 @@
 
 use super::{FARM, LIMIT};
 use crate::commands::Project;
-use crate::golden::model_of;
+use crate::golden::{model_of, model_with};
 use generator::model::{Body, Clear, Provider};
-use generator::{declared, view};
+use generator::{declared, openapi, view};
 use openapi_mock::Document;
 use serde_json::json;
 use tfsdk_acceptance::{Check, Report, Target, Test, Verdict};
@@ -115,27 +115,39 @@ fn blocks_and_derived_attributes_are_tested_as_terraform_sees_them() {
 
 #[test]
 fn an_update_that_erases_a_value_of_others_fails() {
-    assert_eq!(failed_step_without("theme", Body::ByMethod), None);
+    let theme = ("theme", "Read-only users can set it too.");
+    assert_eq!(failed_step_without(theme, Body::ByMethod), None);
     assert_eq!(
-        failed_step_without("theme", Body::Changed).as_deref(),
+        failed_step_without(theme, Body::Changed).as_deref(),
         Some("others")
     );
 }
 
 #[test]
-fn a_timestamp_is_no_value_of_others() {
-    assert_eq!(
-        failed_step_without("creation_timestamp", Body::Changed),
-        None
-    );
+fn what_the_server_sets_is_no_value_of_others() {
+    for property in [
+        ("creation_timestamp", ""),
+        ("expiry", "Set when a deletion is requested. Read-only."),
+        ("region", "Output only. Where it runs."),
+    ] {
+        let step = failed_step_without(property, Body::Changed);
+        assert_eq!(step, None, "{property:?}");
+    }
 }
 
 /// For a `PUT` with `body`, of a resource that ignores `property`.
-fn failed_step_without(property: &str, body: Body) -> Option<String> {
-    let json = crate::convergence::api::document("put", json!({property: {"type": "string"}}));
-    let document = Document::new(json.clone()).expect("a document");
+fn failed_step_without((property, description): (&str, &str), body: Body) -> Option<String> {
+    let schema = json!({"type": "string", "description": description});
+    let json = crate::convergence::api::document("put", json!({property: schema}));
     let mapping = json!({"resources": {"widget": {"attributes": {property: {"ignore": true}}}}});
-    let mut model = model_of(json.to_string(), Some(mapping.to_string()), "acme");
+    let mut bundle = json!({});
+    let mut model = model_with(
+        json.to_string(),
+        Some(mapping.to_string()),
+        "acme",
+        |api, _| bundle = openapi::bundle(api),
+    );
+    let document = Document::new(bundle).expect("a document");
     let cases = view::cases(&model);
     let checks = view::checks(&model, &cases);
     let widget = model.resources.get_mut("acme_widget").expect("a widget");

@@ -13,7 +13,7 @@ use crate::source::{Position, Tree};
 use foldhash::HashMap;
 use serde_json::{Map, Value, json};
 use std::cell::LazyCell;
-use tfsdk_conventions::secret;
+use tfsdk_conventions::{folds_to, secret};
 
 /// Whether a keyword is copied as it is. Prose and examples, which may hold secrets, are not among them.
 fn is_copied(keyword: &str) -> bool {
@@ -288,6 +288,10 @@ impl Bundler<'_> {
                 "discriminator" => self.discriminator(&here, value),
                 "required" if !value.elements().is_empty() => value.to_value(),
                 "default" if may_be_secret(position, node) => continue,
+                "description" if value.as_str().is_some_and(says_read_only) => {
+                    result.insert("x-mock-called-read-only".into(), true.into());
+                    continue;
+                }
                 other if is_copied(other) => value.to_value(),
                 _ => continue,
             };
@@ -308,6 +312,12 @@ impl Bundler<'_> {
         }
         result
     }
+}
+
+/// As "Set when a deletion is requested. Read-only." does, and "Read-only users can set it too." does not.
+fn says_read_only(description: &str) -> bool {
+    let mut sentences = description.split(['.', '\n']);
+    sentences.any(|one| folds_to(one, "readonly") || folds_to(one, "outputonly"))
 }
 
 /// Whether a default may be a secret. It errs towards yes: the mock hardly needs defaults, and has no model to ask.
