@@ -263,6 +263,26 @@ fn a_new_name_for_a_path_replaces_its_entry_unless_that_has_settings() {
 }
 
 #[test]
+fn an_entry_with_the_create_of_a_drafted_one_replaces_it_only_if_both_cannot_stand() {
+    let line = "resources: {stove: {create: POST /ovens, read: 'GET /ovens/{id}'}}";
+    let project = ovens();
+    set(&project, &[line], 0);
+    assert!(project.read("mapping.yaml").contains("oven: /ovens"));
+
+    // Inference pairs these two operations only while no entry has them.
+    let line = "resources: {lease: {create: POST /leased/fields, read: 'GET /fields/{field}'}}";
+    let project = Project::new(include_str!(
+        "../../cases/list-beside-a-foreign-create/openapi.yaml"
+    ));
+    project.write(
+        "mapping.yaml",
+        "version: 7\nresources:\n  field: /leased/fields\n",
+    );
+    let printed = set(&project, &[line], 0).out;
+    assert_has(&printed, &["resources.field: nothing (was /leased/fields)"]);
+}
+
+#[test]
 fn a_line_is_taken_back_with_its_reason() {
     let project = ovens();
     let own = "version: 7\nrules:\n  - {match: \"*:name\", sensitive: true}  # mine\nresources:\n  oven:\n    at: /ovens\n";

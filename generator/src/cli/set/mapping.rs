@@ -67,6 +67,10 @@ impl Run {
         self.analysis.as_ref()?.partial.as_ref()
     }
 
+    fn has_error_beyond(&self, other: &Self) -> bool {
+        beyond(&self.sink, &other.sink).has_errors()
+    }
+
     /// Whether the two show all that an edit does. A line that no longer matches here may match nowhere.
     fn is_comparable(&self, before: &Self) -> bool {
         let caused = beyond(&self.sink, &before.sink);
@@ -111,12 +115,15 @@ impl<'a> MappingEditor<'a> {
     /// Merges the lines, prints what they change, and returns the exit code.
     pub fn set(&mut self, lines: &Lines, writes: bool) -> Result<u8, Problem> {
         let turn = whole_file::take_turn(&self.path);
-        let merged = Merged::new(&self.path, &self.included(), lines)?;
+        let mut merged = Merged::new(&self.path, &self.included(), lines)?;
         if merged.is_unchanged() {
             self.print(&merged, Effects::default(), writes);
             return Ok(DONE);
         }
-        let (before, after) = self.runs(&merged)?;
+        let (mut before, mut after) = self.runs(&merged)?;
+        if after.has_error_beyond(&before) && merged.displace_drafts(lines)? {
+            (before, after) = self.runs(&merged)?;
+        }
         if after.analysis.is_none() {
             self.refuse_errors(&before, &after)?;
         }
@@ -217,9 +224,7 @@ impl<'a> MappingEditor<'a> {
 
     /// A mapping with several errors is repaired one line at a time, so errors that it had already may remain.
     fn refuse_errors(&self, before: &Run, after: &Run) -> Result<(), Problem> {
-        let adds_error = beyond(&after.sink, &before.sink).has_errors();
-        let ends_error = beyond(&before.sink, &after.sink).has_errors();
-        if ends_error && !adds_error {
+        if before.has_error_beyond(after) && !after.has_error_beyond(before) {
             return Ok(());
         }
         report::diagnostics(&errors(&after.sink), &after.sources, self.input);

@@ -88,12 +88,18 @@ impl File {
         Some(())
     }
 
-    /// Two entries cannot manage one path, so `animal: /pets` takes the place of a drafted `pet: /pets`.
-    fn remove_renamed(&mut self, line: &Tree) -> Option<()> {
+    /// Removes the entries that have only a path which `line` gives to another, as a drafted `pet: /pets` for `animal: /pets`
+    /// or `animal: {create: POST /pets}`.
+    fn remove_displaced(&mut self, line: &Tree) -> Option<()> {
         let Some(stated) = line.get(RESOURCES) else {
             return Some(());
         };
-        let paths = Vec::from_iter(stated.members().iter().filter_map(|(_, one)| path_of(one)));
+        let paths = Vec::from_iter(
+            stated
+                .members()
+                .iter()
+                .filter_map(|(_, one)| claimed_path(one)),
+        );
         let parsed = yaml_edit::read(&self.text).ok()?;
         for (name, entry) in parsed.get(RESOURCES).map_or(&[][..], Tree::members) {
             let has_settings = entry.members().len() > 1;
@@ -169,7 +175,6 @@ impl Merged {
             true => merged.take_back(lines)?,
             false => merged.add(lines)?,
         }
-        merged.included.retain(|file| !file.changes.is_empty());
         Ok(merged)
     }
 
@@ -185,11 +190,26 @@ impl Merged {
             let added = main.add(&rest, &mut comment);
             added.ok_or_else(|| main.unmergeable())?;
             for file in included.iter_mut().chain([&mut *main]) {
-                let removed = file.remove_ignored(line).and(file.remove_renamed(line));
-                removed.ok_or_else(|| file.unmergeable())?;
+                file.remove_ignored(line)
+                    .ok_or_else(|| file.unmergeable())?;
             }
         }
         Ok(())
+    }
+
+    /// Lets the entries of the lines take the place of drafted ones on their paths. Returns whether there were any.
+    pub fn displace_drafts(&mut self, lines: &Lines) -> Result<bool, Problem> {
+        if self.is_removal {
+            return Ok(false);
+        }
+        let earlier = self.changes().count();
+        for line in &lines.all {
+            for file in self.included.iter_mut().chain([&mut self.main]) {
+                file.remove_displaced(line)
+                    .ok_or_else(|| file.unmergeable())?;
+            }
+        }
+        Ok(self.changes().count() > earlier)
     }
 
     fn take_back(&mut self, lines: &Lines) -> Result<(), Problem> {
@@ -209,8 +229,8 @@ impl Merged {
     }
 
     /// The included files that the lines change.
-    pub fn included(&self) -> &[File] {
-        &self.included
+    pub fn included(&self) -> impl Iterator<Item = &File> {
+        self.included.iter().filter(|file| !file.changes.is_empty())
     }
 
     fn changed_files(&self) -> impl Iterator<Item = &File> {
@@ -320,6 +340,15 @@ impl Change {
 
 fn path_of(entry: &Tree) -> Option<&str> {
     entry.get("at").unwrap_or(entry).as_str()
+}
+
+/// The entry's path, or else that of its create.
+fn claimed_path(entry: &Tree) -> Option<&str> {
+    path_of(entry).or_else(|| {
+        let create = entry.get("create")?;
+        let call = create.get("call").unwrap_or(create).as_str()?;
+        Some(call.split_once(' ')?.1)
+    })
 }
 
 fn read(path: &Path) -> Result<String, Problem> {
