@@ -104,12 +104,12 @@ fn is_shown(written: Written<'_>, difference: &Difference, stored: &Value) -> bo
     !(difference.mismatch == Mismatch::Kept && is_masked)
 }
 
-/// Reports one difference between the plan and the stored object, whose response had the `misfits`.
+/// Reports one difference between the plan and the `stored` object, whose response had the `misfits`.
 pub(super) fn report(
     written: Written<'_>,
     difference: &Difference,
     severity: Severity,
-    misfits: &[Misfit],
+    (stored, misfits): (&Value, &[Misfit]),
     diagnostics: &mut Diagnostics,
 ) -> Finding {
     let declaration = written.resource.declaration;
@@ -133,7 +133,7 @@ pub(super) fn report(
     });
     let finding = Finding::new(address.clone(), difference.mismatch, observation.as_ref());
     let argument = Argument::at(written.content, difference);
-    let cause = Cause::of(written, difference, &argument);
+    let cause = Cause::of(written, difference, &argument, stored);
     let name = exchange.shown_text(&path.to_string());
     let what = describe(name.as_str(), difference, &argument) + cause.explanation();
     if severity == Severity::Warning {
@@ -219,7 +219,12 @@ enum Cause {
 }
 
 impl Cause {
-    fn of(written: Written<'_>, difference: &Difference, argument: &Argument<'_>) -> Self {
+    fn of(
+        written: Written<'_>,
+        difference: &Difference,
+        argument: &Argument<'_>,
+        stored: &Value,
+    ) -> Self {
         if difference.mismatch == Mismatch::Similar {
             return Self::Similar;
         }
@@ -229,9 +234,9 @@ impl Cause {
             .concurrent_changes()
             .unconfigured()
             .cloned();
-        if argument.is_unchanged()
-            && changes_of_others.is_some_and(|changes| changes.has_changed(&difference.path))
-        {
+        let is_theirs = argument.is_unchanged()
+            && changes_of_others.is_some_and(|changes| changes.has_changed(&difference.path));
+        if is_theirs || is_kept_change_of_others(written, difference, stored) {
             return Self::ChangedByOthers;
         }
         if argument.is_removed() || was_sent(written, difference) {

@@ -146,7 +146,8 @@ fn report_and_save(
             continue;
         };
         has_failed |= severity == Severity::Error;
-        let finding = differences::report(written, difference, severity, misfits, diagnostics);
+        let response = (&observed.stored, misfits);
+        let finding = differences::report(written, difference, severity, response, diagnostics);
         findings.push(finding);
     }
     // Terraform accepts a state that differs from the plan only with an error.
