@@ -50,6 +50,7 @@ pub use argument_status::{ArgumentStatus, statuses};
 pub use object::find::{distinguishing_arguments, with_full_find};
 pub use object::refresh::{note_on_refresh, refresh};
 pub use object::selection::selection;
+pub use object::{envelopes, gone};
 pub use presence::clearing::{free_form_clearings, is_unremovable, removal_lines};
 pub use presence::counters::counters;
 pub use presence::keyword::setting;

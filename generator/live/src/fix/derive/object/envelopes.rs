@@ -37,13 +37,7 @@ pub fn of_responses(facts: &Facts) -> Vec<Need> {
         if as_pointer(&operation.unwraps) == *pointer {
             continue;
         }
-        let evidence = match pointer.as_str() {
-            "" => format!(
-                "{} returns the object without an envelope",
-                operation.call()
-            ),
-            _ => format!("{} returns the object in `{pointer}`", operation.call()),
-        };
+        let evidence = evidence(&operation.call(), pointer);
         if is_shared {
             let whole_resource = &[];
             return vec![unwrap(whole_resource, pointer, &evidence)];
@@ -51,6 +45,26 @@ pub fn of_responses(facts: &Facts) -> Vec<Need> {
         needs.push(unwrap(&[step], pointer, &evidence));
     }
     needs
+}
+
+pub fn evidence(call: &str, envelope: &str) -> String {
+    match envelope {
+        "" => format!("{call} returns the object without an envelope"),
+        _ => format!("{call} returns the object in `{envelope}`"),
+    }
+}
+
+/// Proposes `pets.*` if the `keys` of a value lead through the object's name, as `pets`, `tf-abc`, `motto` do. The second
+/// fix is for a document that lacks the envelope.
+pub fn by_name(keys: &[String], token: &str) -> Vec<Fix> {
+    let is_name = |key: &String| key.to_lowercase().contains(token);
+    let Some(at) = keys.iter().position(is_name) else {
+        return Vec::new();
+    };
+    let envelope = tree::spelled(&[&keys[..at], &["*".to_owned()]].concat());
+    let evidence = "the read returns the object under its name";
+    let fix = Fix::new(&["read", "unwrap"], envelope, evidence);
+    vec![fix.clone(), fix.and(&["read", "undocumented"], true)]
 }
 
 fn observed_envelopes<'a>(facts: &Facts<'a>) -> Vec<Envelope<'a>> {

@@ -7,17 +7,28 @@
 //! | `200 {"name": ""}` | `[404, {status: 200, body: {name: ""}}]` |
 //! | `400 {"error": "bad request"}` | No fix |
 //!
+//! That is from one deletion, the experiment's. What two have in common needs no known words: the search compares its two
+//! objects ([`of_search`]), and a failed destroy gives the experiment's a second ([`of_destroy`]).
+//!
 //! The resource's `gone` applies to the read, the update and the delete. `read.gone` is for a response that another
 //! operation may also return for an object that exists, such as a 200 without a body, or a 409. Each fix repeats 404,
 //! because the list replaces the default.
 
+use super::soft_delete;
 use crate::body::{self, members, normalised};
 use crate::fix::derive::{Facts, Fix, Need};
+use crate::plan::{TestPlan, arguments};
 use crate::server::deletion_mark;
-use crate::table::{Deletion, Response};
-use gen_model::model::Presence;
+use crate::table::{Deletion, Response, Table};
+use gen_model::model::{Operation, Presence, Resource};
+use gen_search::{Absence, Structure, tree};
 use serde_json::{Value as Json, json};
 use tfsdk_conventions::absence::{AFTER_DELETE, IN_CODES};
+
+const OF_RESOURCE: &[&str] = &["gone"];
+const OF_READ: &[&str] = &["read", "gone"];
+/// Each costs a trial.
+const MOST_SIGNS: usize = 3;
 
 pub fn needs(facts: &Facts) -> Vec<Need> {
     Vec::from_iter(gone(facts).map(Need::from))
@@ -28,42 +39,98 @@ fn gone(facts: &Facts) -> Option<Fix> {
     let deletion = facts.table.deletion.as_ref()?;
     let Response { status, body } = &deletion.after;
     let status = *status;
-    let is_known =
-        matches!(status, 404 | 410) || read.gone.iter().any(|gone| gone.status == status);
+    let is_known = matches!(status, 404 | 410) || is_declared(read, status);
     // No response (0), expired credentials and a rate limit say nothing about the object.
     let proves_nothing = matches!(status, 0 | 401 | 429);
     if is_known || proves_nothing {
         return None;
     }
-    let evidence = format!("{} returns {status} for a deleted object", read.call());
-    let fix = |keys: &[&str], body: &Json| {
-        Fix::new(
-            keys,
-            json!([404, {"status": status, "body": body}]),
-            &evidence,
-        )
-    };
+    let fix = |keys, body: Option<&Json>| line(keys, &read.call(), status, body);
     match status {
         // With `unwrap: /0`, the read returns an array, and the provider already takes an empty one for absence.
         200..300 if read.unwraps.ends_with("/0") => None,
-        200..300 if body.is_null() => Some(fix(&["read", "gone"], body)),
-        200..300 if body::is_empty(body) => Some(fix(&["gone"], body)),
+        200..300 if body.is_null() => Some(fix(OF_READ, Some(body))),
+        200..300 if body::is_empty(body) => Some(fix(OF_RESOURCE, Some(body))),
         200..300 => {
             let emptied = emptied_properties(facts, deletion)?;
-            Some(with_required(
-                facts,
-                fix(&["read", "gone"], &emptied),
-                &emptied,
-            ))
+            Some(with_required(facts, fix(OF_READ, Some(&emptied)), &emptied))
         }
         _ if let Some(signature) = error_signature(facts, deletion) => {
-            Some(fix(&["gone"], &signature))
+            Some(fix(OF_RESOURCE, Some(&signature)))
         }
-        _ if only_means_absence(status, deletion) => {
-            Some(Fix::new(&["read", "gone"], json!([404, status]), &evidence))
+        _ if only_means_absence(status, deletion) => Some(fix(OF_READ, None)),
+        _ => None,
+    }
+}
+
+fn line(keys: &[&str], read: &str, status: u16, body: Option<&Json>) -> Fix {
+    let response = body.map_or(
+        json!(status),
+        |body| json!({"status": status, "body": body}),
+    );
+    let evidence = format!("{read} returns {status} for a deleted object");
+    Fix::new(keys, json!([404, response]), &evidence)
+}
+
+/// The line for the sign that the search has found, unless `resource` has it.
+pub fn of_search(structure: &Structure, resource: Option<&Resource>) -> Option<Fix> {
+    match structure.absence.as_ref()? {
+        Absence::Response(status, body) => {
+            let read = resource.and_then(|resource| resource.operations.read.as_ref());
+            let is_for_writes_too = body.is_some() && *status >= 300;
+            let keys = if is_for_writes_too {
+                OF_RESOURCE
+            } else {
+                OF_READ
+            };
+            let call = structure.read.call.operation.call();
+            (!read.is_some_and(|read| is_declared(read, *status)))
+                .then(|| line(keys, &call, *status, body.as_ref()))
+        }
+        Absence::Mark(keys, value) if resource.is_none_or(|one| one.soft_delete.is_none()) => {
+            let field = tree::spelled(keys);
+            Some(soft_delete::line(
+                &field,
+                value.as_ref(),
+                &format!("`{field}` set"),
+            ))
         }
         _ => None,
     }
+}
+
+fn is_declared(read: &Operation, status: u16) -> bool {
+    read.gone.iter().any(|gone| gone.status == status)
+}
+
+/// A line for each value that a destroy has changed just as the experiment's delete has, if the list then lacked the object.
+pub fn of_destroy(table: &Table, test_plan: &TestPlan, [before, after]: &[Json; 2]) -> Vec<Fix> {
+    let deletion = table
+        .deletion
+        .as_ref()
+        .filter(|one| one.is_unlisted && one.after.status < 300);
+    let Some((deletion, read)) = deletion.zip(test_plan.resource.operations.read.as_ref()) else {
+        return Vec::new();
+    };
+    let arguments = arguments(&test_plan.resource.attributes, 0);
+    let settable = Vec::from_iter(
+        arguments
+            .iter()
+            .flat_map(|(path, _)| test_plan.wire_keys(path)),
+    );
+    let signs = tree::leaves(before).into_iter().filter(|(keys, value)| {
+        let now = tree::get(after, keys);
+        let has_changed = !body::is_empty(value) && now != *value;
+        // A user may give an argument that value, and the provider would then take a live object for deleted.
+        let is_argument = keys.iter().any(|key| settable.contains(key));
+        has_changed && now == tree::get(&deletion.after.body, keys) && !is_argument
+    });
+    let fix = |(keys, _): (tree::Steps, _)| {
+        let mut sign = Json::Null;
+        tree::put(&mut sign, &keys, tree::get(after, &keys).clone());
+        line(OF_READ, &read.call(), deletion.after.status, Some(&sign))
+    };
+    signs.take(MOST_SIGNS).map(fix).collect()
 }
 
 /// Whether this status can only mean absence. A read sends no body and no condition, so nothing else explains a conflict

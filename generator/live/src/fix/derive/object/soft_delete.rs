@@ -13,7 +13,7 @@ use crate::plan::{DEEPEST, arguments};
 use crate::server::deletion_mark;
 use crate::table::Deletion;
 use gen_search::tree;
-use serde_json::json;
+use serde_json::{Value as Json, json};
 
 /// Finds a property whose name or value is known to mark a deletion.
 pub fn by_known_mark(facts: &Facts) -> Vec<Need> {
@@ -44,21 +44,9 @@ fn known_mark(facts: &Facts, deletion: &Deletion) -> Option<Need> {
     let field = Vec::from_iter(names).join(".");
     // A status marks a deletion only by this value, and a property such as `deleted_at` by having any.
     let is_status = mark.key().ends_with("status") || mark.key().ends_with("state");
-    let value = if is_status {
-        json!({"field": field, "values": [mark.value]})
-    } else {
-        field.into()
-    };
-    let evidence = format!(
-        "a deleted object can still be read, with `{}` set",
-        keys.join(".")
-    );
-    with_overlay(
-        facts,
-        Fix::new(&["soft_delete"], value, &evidence),
-        deletion,
-        &mark,
-    )
+    let change = format!("`{}` set", keys.join("."));
+    let fix = line(&field, is_status.then_some(mark.value), &change);
+    with_overlay(facts, fix, deletion, &mark)
 }
 
 fn changed_flag(facts: &Facts, deletion: &Deletion) -> Option<Need> {
@@ -82,18 +70,19 @@ fn changed_flag(facts: &Facts, deletion: &Deletion) -> Option<Need> {
     {
         return None;
     }
-    let evidence = format!(
-        "a deleted object can still be read, with `{}` set to {}",
-        keys.join("."),
-        flag.value
+    let change = format!("`{}` set to {}", keys.join("."), flag.value);
+    let fix = line(&tree::spelled(&keys), Some(flag.value), &change);
+    with_overlay(facts, fix, deletion, flag)
+}
+
+/// Without a `value`, any value of the field marks the deletion.
+pub(super) fn line(field: &str, value: Option<&Json>, change: &str) -> Fix {
+    let mark = value.map_or(
+        json!(field),
+        |value| json!({"field": field, "values": [value]}),
     );
-    let value = json!({"field": tree::spelled(&keys), "values": [flag.value]});
-    with_overlay(
-        facts,
-        Fix::new(&["soft_delete"], value, &evidence),
-        deletion,
-        flag,
-    )
+    let evidence = format!("a deleted object can still be read, with {change}");
+    Fix::new(&["soft_delete"], mark, &evidence)
 }
 
 /// The fix, with an overlay action if the document lacks the `mark`.

@@ -7,7 +7,7 @@
 
 use super::{Comparison, Lines};
 use crate::body::{as_pointer, is_opaque};
-use crate::fix::derive::Fix;
+use crate::fix::derive::{Fix, envelopes};
 use gen_model::model::{Operation, Presence, Resource};
 use gen_search::{BODY, Step, tree};
 use serde_json::Value as Json;
@@ -28,10 +28,7 @@ impl Lines<'_> {
         }
         let call = step.found.call.operation.call();
         let spelled = tree::spelled(envelope);
-        let evidence = match spelled.as_str() {
-            "" => format!("{call} returns the object without an envelope"),
-            _ => format!("{call} returns the object in `{spelled}`"),
-        };
+        let evidence = envelopes::evidence(&call, &spelled);
         Some(Fix::new(&[step.name, "unwrap"], spelled, &evidence))
     }
 

@@ -9,19 +9,18 @@
 //! | Where do its responses have the object? | `unwrap` | `envelopes` |
 //! | Where does a new object's id come from? | `id`, `find`, `computed` | `id` |
 //! | Do some arguments need a request of their own? | `then`, `replace` | `setters` |
-//! | How does a read show that the object is deleted? | `gone`, `soft_delete` | `absence` |
+//! | How does a read show that the object is deleted? | `gone`, `soft_delete` | `derive::gone` |
 //! | Which attribute holds a key or a path parameter? | | `names` |
 //!
 //! Where a function takes an optional `resource`, `None` means that the model has nothing yet, so every fix is needed.
 
-mod absence;
 mod envelopes;
 mod id;
 mod names;
 mod requests;
 mod setters;
 
-use crate::fix::derive::Fix;
+use crate::fix::derive::{Fix, gone};
 use gen_lower::report::Analysis;
 use gen_model::model::{Body, Operation, Resource};
 use gen_search::{Entries, Step, Structure};
@@ -94,7 +93,7 @@ impl<'a> Lines<'a> {
         // `then` for arguments with a request of their own, and `replace` for the key that finds the object there.
         fixes.extend(self.setters(analysis, resource));
         fixes.extend(self.replacing_key(resource));
-        fixes.extend(absence::fix(self.structure, resource));
+        fixes.extend(gone::of_search(self.structure, resource));
         // A missing list alone is no reason to change a model that works.
         let lacks_list = resource.is_none_or(|resource| resource.operations.list.is_none());
         if lacks_list && !fixes.is_empty() {

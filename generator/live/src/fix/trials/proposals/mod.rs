@@ -6,7 +6,7 @@
 //! | The server has rejected a write | `rejections` | `update.body: full` |
 //! | An argument that is not configured has a value | `unconfigured` | `default: server` |
 //! | The provider does not read a value | `reads` | `read: always` |
-//! | An update or delete is missing, or a deletion goes unnoticed | `operations` | `update: PUT /pets/{id}` |
+//! | An update or delete is missing | `operations` | `update: PUT /pets/{id}` |
 //! | The provider's diagnostic suggests a line | `advice` | That line |
 
 mod advice;
@@ -80,7 +80,7 @@ impl Proposals<'_> {
         let mut fixes = Vec::new();
         // The response has the value, but not where the provider reads it.
         if let Some(keys) = &failure.place {
-            fixes.extend(self.envelope_by_name(keys));
+            fixes.extend(derive::envelopes::by_name(keys, &self.table.token));
             fixes.extend(derive::relocations(
                 self.table,
                 self.analysis,
@@ -122,7 +122,9 @@ impl Proposals<'_> {
             Step::DataSource | Step::List if failure.cause == Cause::NotRead => {
                 Vec::from_iter(self.undocumented_in(path))
             }
-            Step::Destroy | Step::Disappears => self.signs_of_absence(failure),
+            Step::Destroy | Step::Disappears if let Some(reads) = &failure.reads => {
+                derive::gone::of_destroy(self.table, self.test_plan, reads)
+            }
             _ => Vec::new(),
         }
     }

@@ -4,20 +4,15 @@
 //! | --- | --- |
 //! | Every change forces replacement, and `PUT /pets/{id}` is unused | That operation as `update` |
 //! | A destroy leaves the object, and `POST /pets/{id}/remove` is unused | That operation as `delete` |
-//! | The read of a deleted object returns 200 with `"state": "deleted"` | That response under `read.gone` |
 
-use super::{Proposals, TOP_LEVEL};
-use crate::body;
+use super::Proposals;
 use crate::fix::derive::Fix;
 use crate::fix::scope::uses;
-use crate::outcome::{Cell, Failure, Step};
-use crate::plan::{TestPlan, arguments};
+use crate::outcome::{Cell, Step};
+use crate::plan::TestPlan;
 use gen_lower::report::Analysis;
-use gen_search::{Family, Operation, tree};
-use serde_json::{Value as Json, json};
-
-/// Each proposed `gone` costs a trial.
-const MOST_SIGNS: usize = 3;
+use gen_search::{Family, Operation};
+use serde_json::json;
 
 impl Proposals<'_> {
     /// Proposes unused update operations, for an argument whose change replaces a resource that has no update.
@@ -70,47 +65,6 @@ impl Proposals<'_> {
         let unused = operations
             .filter(|operation| !uses(self.analysis, &self.test_plan.resource, operation.index));
         unused.map(Operation::call).collect()
-    }
-
-    /// Proposes `gone` for values that changed in the read of a deleted object, if the list no longer has the object.
-    pub(super) fn signs_of_absence(&self, failure: &Failure) -> Vec<Fix> {
-        // Two objects were deleted: one by the provider in the failed check, and one by a raw request in the experiment.
-        let (Some([before, after]), Some(deletion)) = (&failure.reads, &self.table.deletion) else {
-            return Vec::new();
-        };
-        let is_gone_but_readable = deletion.is_unlisted && deletion.after.status < 300;
-        if !is_gone_but_readable {
-            return Vec::new();
-        }
-        let arguments = arguments(&self.test_plan.resource.attributes, TOP_LEVEL);
-        let argument_properties = Vec::from_iter(
-            arguments
-                .iter()
-                .flat_map(|(path, _)| self.test_plan.wire_keys(path)),
-        );
-        let mut signs = tree::leaves(before);
-        signs.retain(|(keys, value)| {
-            let after_destroy = tree::get(after, keys);
-            let after_raw_delete = tree::get(&deletion.after.body, keys);
-            let has_changed = !body::is_empty(value) && after_destroy != *value;
-            // A user may give an argument that value, and the provider would then take a live object for deleted.
-            let is_argument = keys.iter().any(|key| argument_properties.contains(key));
-            has_changed && after_destroy == after_raw_delete && !is_argument
-        });
-        let fix = |(keys, _): &(tree::Steps, &Json)| {
-            let mut sign = Json::Null;
-            tree::put(&mut sign, keys, tree::get(after, keys).clone());
-            let evidence = format!(
-                "the reads of two deleted objects had this `{}`",
-                tree::spelled(keys)
-            );
-            Fix::new(
-                &["read", "gone"],
-                json!([404, {"status": deletion.after.status, "body": sign}]),
-                &evidence,
-            )
-        };
-        signs.iter().take(MOST_SIGNS).map(fix).collect()
     }
 }
 

@@ -4,7 +4,6 @@
 //! | --- | --- |
 //! | `motto`, which the document has only in requests | `read: always` |
 //! | A property that the data source's schema lacks | `undocumented` |
-//! | The object under its own name: `{"tf-abc": {…}}` | `read.unwrap` with `*` |
 
 use super::Proposals;
 use crate::body;
@@ -68,25 +67,6 @@ impl Proposals<'_> {
             }
         }
         (!fix.entries.is_empty()).then_some(fix)
-    }
-
-    /// Proposes an envelope if the `keys` of a value lead through the object's own name, as `pets`, `tf-abc`, `motto` do.
-    /// The name is recognised by the run's token, which is part of every name.
-    pub(super) fn envelope_by_name(&self, keys: &[String]) -> Vec<Fix> {
-        let Some(name_position) = keys
-            .iter()
-            .position(|key| key.to_lowercase().contains(&self.table.token))
-        else {
-            return Vec::new();
-        };
-        let envelope = tree::spelled(&[&keys[..name_position], &["*".to_owned()]].concat());
-        let fix = Fix::new(
-            &["read", "unwrap"],
-            envelope,
-            "the read returns the object under its name",
-        );
-        // The second fix is for a document whose response schema lacks the envelope.
-        vec![fix.clone(), fix.and(&["read", "undocumented"], true)]
     }
 }
 
