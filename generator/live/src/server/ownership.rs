@@ -224,10 +224,12 @@ impl Server {
         let addressed: Vec<_> = (self.state().objects.iter().enumerate().rev())
             .filter(|(_, object)| object.is_alive())
             .filter_map(|(index, object)| {
-                let found = object.read.as_ref()?.matches(&read.request)?;
+                let route = object.read.as_ref()?;
                 let mut id = object.parents.clone();
-                id.extend(found);
-                Some((index, id))
+                id.extend(route.matches(&read.request)?);
+                let is_other = !object.ids.contains(&id)
+                    && self.is_for_concrete_path(&read.request, &route.path);
+                (!is_other).then_some((index, id))
             })
             .collect();
         for (index, id) in addressed {

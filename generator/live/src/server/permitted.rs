@@ -6,13 +6,17 @@
 use super::Server;
 use super::route::{bind, method};
 use crate::plan::{Listed, Permitted};
+use tfsdk_conventions::Template;
 use tfsdk_rest::observe::HttpRequest;
 
 impl Listed {
+    fn template(&self) -> &str {
+        self.path.split('?').next().unwrap_or_default()
+    }
+
     fn matches(&self, request: &HttpRequest, path: &str) -> bool {
-        let template = self.path.split('?').next().unwrap_or_default();
         method(self.method) == request.method
-            && bind(template.trim_matches('/'), path.trim_matches('/')).is_some()
+            && bind(self.template().trim_matches('/'), path.trim_matches('/')).is_some()
     }
 }
 
@@ -36,6 +40,21 @@ impl Server {
     pub(super) fn is_ignored(&self, request: &HttpRequest) -> bool {
         self.run.permitted.get().is_some_and(|all| {
             self.is_among(request, &all.ignored) && !self.is_among(request, &all.listed)
+        })
+    }
+
+    /// Whether a request that fits the path `template` is for an operation with a more concrete path, as `/pets/all` is for
+    /// `/pets/{id}`. Its `all` is then no id, whatever the response shows.
+    pub(super) fn is_for_concrete_path(&self, request: &HttpRequest, template: &str) -> bool {
+        let count = |path: &str| Template::new(path).parameters().count();
+        let mut listed = self
+            .run
+            .permitted
+            .get()
+            .into_iter()
+            .flat_map(|all| &all.listed);
+        listed.any(|one| {
+            count(one.template()) < count(template) && one.matches(request, &request.path)
         })
     }
 
