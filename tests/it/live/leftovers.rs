@@ -42,6 +42,40 @@ fn a_child_whose_create_returns_its_parent_is_recognised() {
 }
 
 #[test]
+fn a_child_that_only_a_searched_list_shows_is_deleted_by_its_own_id() {
+    let shop = Shop::start(|call| {
+        let shelf = call.path.split("/boxes").next().unwrap();
+        match call.method {
+            _ if call.path.contains("/boxes") && !call.objects.contains_key(shelf) => {
+                (404, Json::Null)
+            }
+            "DELETE" if call.objects.remove(call.path).is_some() => (204, Json::Null),
+            "POST" if call.path.ends_with("/boxes") => (call.usual().0, Json::Null),
+            _ => {
+                call.path = call.path.trim_end_matches("/browse");
+                call.usual()
+            }
+        }
+    });
+    shop.project.edit_document(|document| {
+        let mut list = document["paths"]["/shelves/{shelf_id}/boxes"].clone();
+        list.as_object_mut().unwrap().remove("post");
+        list["get"] = json!({"responses": {"200": {"description": ""}}});
+        document["paths"]["/shelves/{shelf_id}/boxes/browse"] = list;
+    });
+    shop.project.write("mapping.yaml", "version: 7\n");
+    let report = shop.project.json("box --fix", 0);
+    assert!(report["fixes"].to_string().contains("find"), "{report}");
+    // The list's path also fits that of a box, and its response shows one.
+    let writes = shop.writes();
+    assert!(
+        !writes.iter().any(|line| line.contains("browse")),
+        "{writes:?}"
+    );
+    shop.assert_untouched();
+}
+
+#[test]
 fn a_nameless_object_that_a_rejected_create_leaves_is_deleted() {
     let shop = Shop::start(|call| match call.usual() {
         (201, _) => (400, json!({"message": "the second step failed"})),

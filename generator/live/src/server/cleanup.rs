@@ -111,18 +111,31 @@ impl Server {
         all
     }
 
+    /// The objects below its URL that may still exist.
+    fn children(&self, index: usize) -> Vec<usize> {
+        let (object, mut others) = (self.object(index), self.remaining());
+        let paths = object.own_paths();
+        others.retain(|other| {
+            let child = &self.state().objects[*other];
+            *other > index
+                && child.type_name != object.type_name
+                && paths.iter().any(|path| is_below(&child.created_at, path))
+        });
+        others
+    }
+
+    /// Whether it has a child whose id is not known. A search may yet find that, but only while the parent exists.
+    pub fn has_unidentified_child(&self, index: usize) -> bool {
+        let mut children = self.children(index).into_iter().map(|one| self.object(one));
+        children.any(|child| child.stage == Stage::Created && child.ids.is_empty())
+    }
+
     /// Marks the object as gone, and the objects below its URL unless they can still be read.
     pub async fn mark_gone(&self, index: usize) {
         let object = self.object(index);
-        let paths = object.own_paths();
-        for other in self.remaining().into_iter().filter(|other| *other > index) {
-            let is_child = {
-                let child = &self.state().objects[other];
-                child.type_name != object.type_name
-                    && paths.iter().any(|path| is_below(&child.created_at, path))
-            };
-            if is_child && self.look_up(other).await.found().is_none() {
-                self.update(other, |child| child.stage = Stage::Gone);
+        for child in self.children(index) {
+            if self.look_up(child).await.found().is_none() {
+                self.update(child, |child| child.stage = Stage::Gone);
             }
         }
         self.journal_renamed_copies(&object).await;
