@@ -128,13 +128,7 @@ impl Outcome {
         for (key, failure) in later.failures().filter(|(key, _)| !later.includes(key)) {
             outcome.record(key.0, &key.1, Cell::Failed(failure.clone().into()));
         }
-        // Another argument may have proven a removal, by taking this one's place.
-        for (key, cell) in &self.cells {
-            let is_untried = matches!(later.cells.get(key), Some(Cell::NotTried(_)));
-            if key.0 == Step::Remove && is_untried && matches!(cell, Cell::Proven) {
-                outcome.record(key.0, &key.1, Cell::Proven);
-            }
-        }
+        outcome.keep_proofs_of(self);
         later.notes.into_iter().for_each(|note| outcome.note(note));
         outcome.unreturned.extend(later.unreturned);
         outcome.hard_to_clear.extend(later.hard_to_clear);
@@ -143,6 +137,18 @@ impl Outcome {
         outcome.joint_failures.extend(later.joint_failures);
         outcome.is_finished = later.is_finished;
         outcome
+    }
+
+    /// Takes the proofs of an `earlier` lifecycle of the same provider for the checks that this one could not try. Values
+    /// may be valid only together, and one argument may have proven the removal of another by taking its place.
+    pub fn keep_proofs_of(&mut self, earlier: &Self) {
+        for (key, cell) in &mut self.cells {
+            if matches!(cell, Cell::NotTried(_))
+                && matches!(earlier.cells.get(key), Some(Cell::Proven))
+            {
+                *cell = Cell::Proven;
+            }
+        }
     }
 
     /// Keeps an adaptation for the arguments that `later` has not tried again, and adds those of `later`.
@@ -205,6 +211,19 @@ mod tests {
 
     proptest! {
         #![proptest_config(Config { rng_seed: RngSeed::Fixed(1), failure_persistence: None, ..Config::default() })]
+
+        #[test]
+        fn an_earlier_proof_replaces_only_an_untried_cell(
+            old in prop::collection::vec(0..5_u8, 5),
+            new in prop::collection::vec(0..5_u8, 5),
+        ) {
+            let mut later = outcome(&new);
+            later.keep_proofs_of(&outcome(&old));
+            for (at, step) in Step::CHECKS.into_iter().enumerate() {
+                let is_proven = new[at] == 0 || new[at] == 3 && old[at] == 0;
+                prop_assert_eq!(later.is_proven(step, "size"), is_proven);
+            }
+        }
 
         #[test]
         fn no_cell_is_better_in_both_and_a_proof_is_never_lost_unnoticed(

@@ -9,7 +9,7 @@
 //!
 //! | Question | Module |
 //! | --- | --- |
-//! | In which order do the steps run? | `rounds`, `screening`, `quick` |
+//! | In which order do the steps run? | `rounds`, `screening` |
 //! | What is a line on trial, and how does a trial run? | `line`, `trial` |
 //! | When does a search for other operations run? | `structure` |
 //! | Which lines do raw requests prove, and when are they taken back? | `observed`, `withdrawal` |
@@ -53,7 +53,6 @@ mod optional_lines;
 mod overrides;
 mod proposals;
 mod prune;
-mod quick;
 mod remedies;
 mod rounds;
 mod routes;
@@ -92,7 +91,7 @@ struct ResourceTest<'a, 'f> {
     table: Table,
     /// The record. The experiment skips the arguments that it has proven, as long as the lifecycle confirms them.
     recorded: Recorded,
-    /// The arguments that the screening has found no fault with. The experiment skips these too.
+    /// The arguments that the screening has found no fault with, or in a quick run no failure. The experiment skips these too.
     settled: BTreeSet<String>,
     /// The screening, if its results for the settled arguments still stand.
     screening: Option<screening::Screening>,

@@ -19,10 +19,17 @@ use crate::table::{Created, Table};
 
 /// The first experiment may end early to get `optional`. Its repetition may find a selection, and the next has both.
 const MOST_REPEATS: usize = 2;
+/// A quick run has no experiment once this many objects could not be deleted: one of the search, and one of the lifecycle.
+const MOST_STUCK_QUICKLY: usize = 2;
 
 impl ResourceTest<'_, '_> {
     /// Runs the experiment, which replaces `table`, and repeats it with the lines that let it see more.
     pub(super) async fn run_experiment(&mut self) -> Result<(), String> {
+        if self.context.effort.is_quick
+            && self.context.stuck_count(self.type_name) >= MOST_STUCK_QUICKLY
+        {
+            return Ok(());
+        }
         // No earlier experiment has created an object. Only such a run tries creates without required arguments.
         let is_first = self.table.created.is_none();
         let may_write = self.fixer.borrow().may_write();

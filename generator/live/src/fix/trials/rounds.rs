@@ -3,7 +3,7 @@
 //! ```text
 //! one create and destroy, and the screening; a resource without a fault ends here    (see `screening`)
 //! search, if its inferred operations are missing or seem wrong
-//! experiment, then the *baseline*: the lifecycle of the user's mapping    (for `--quick`, see `quick`)
+//! experiment, then the *baseline*: the lifecycle of the user's mapping
 //! search and experiment, if the outcome suggests wrong operations
 //! up to three rounds: try the derived lines, then the candidates;
 //!                     experiment again if failures remain that it may now explain
@@ -13,10 +13,12 @@
 //! *Derived* lines follow from the experiment's observations, and are tried together. *Candidates* may fix a check that
 //! is still not proven, and are tried one at a time.
 //!
+//! `--quick` shortens each lifecycle, and `--explore` skips the screening. The order is the same.
+//!
 //! The *record* is the saved result of an earlier run. The experiment skips the arguments that it has proven.
 
 use super::ResourceTest;
-
+use super::screening::changeable_arguments;
 use crate::outcome::{Cause, Cell, Outcome, Recorded, Step};
 
 /// How often the experiment is run. A line for the whole object may let it see more.
@@ -49,11 +51,7 @@ impl ResourceTest<'_, '_> {
             // The search has added lines, so the results so far are for other operations.
             self.recorded = Recorded::default();
         }
-        let next = match self.context.effort.is_quick {
-            true => self.begin_quickly().await?,
-            false => self.begin().await?,
-        };
-        if next == Next::Conclude {
+        if self.begin().await? == Next::Conclude {
             return Ok(());
         }
         let searches_now = !searches_first && self.may_lack_operations();
@@ -74,7 +72,7 @@ impl ResourceTest<'_, '_> {
             if !needs_new_experiment || round == MOST_ROUNDS {
                 break;
             }
-            self.settled.clear();
+            self.unsettle();
             self.run_experiment().await?;
         }
         Ok(())
@@ -83,9 +81,19 @@ impl ResourceTest<'_, '_> {
     /// Runs the experiment, and then the baseline, unless that is unsafe or not needed yet.
     async fn begin(&mut self) -> Result<Next, String> {
         let has_search_lines = !self.best.lines.is_empty();
+        if self.context.effort.is_quick && !self.best.has_run() {
+            self.settled = self
+                .test_plan()
+                .map(changeable_arguments)
+                .unwrap_or_default();
+            // The search's `find` picks the object by one value, and only an experiment shows which others it needs.
+            if !self.has_new_find() && self.screen().await? == Next::Conclude {
+                return Ok(Next::Conclude);
+            }
+        }
         self.run_experiment().await?;
         // The baseline would lack the search's lines, and so could lose objects.
-        if has_search_lines {
+        if has_search_lines || self.baseline.is_some() {
             return Ok(Next::TryLines);
         }
         // With no earlier proof to confirm, the first lifecycle can already have the derived lines. The module

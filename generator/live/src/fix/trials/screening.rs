@@ -16,7 +16,7 @@ use crate::lifecycle::Scope;
 use crate::log::Observed;
 use crate::outcome::{OF_REMOVAL, Outcome, Step, Symptom, attribute_of};
 use crate::plan::{TestPlan, candidates};
-
+use gen_model::model::Presence;
 use std::collections::BTreeSet;
 use tfsdk_rest::observe::Adaptation;
 
@@ -64,11 +64,7 @@ impl ResourceTest<'_, '_> {
             return Ok(Next::Conclude);
         };
         if self.context.effort.is_quick {
-            return Ok(if self.judged(&self.best.outcome).has_failures() {
-                Next::TryLines
-            } else {
-                Next::Conclude
-            });
+            return Ok(self.conclude_quick_screening(test_plan));
         }
         self.retry_rejected_references(&test_plan).await?;
         let judged = self.judged(&self.best.outcome);
@@ -95,14 +91,12 @@ impl ResourceTest<'_, '_> {
             self.accept_screening();
             return Ok(Next::Conclude);
         }
-        let mut settled = candidates(&test_plan);
-        settled.extend(test_plan.references.into_keys().chain(test_plan.name));
-        settled.retain(|path| {
+        self.settled = changeable_arguments(test_plan);
+        self.settled.retain(|path| {
             let has_worked =
                 judged.is_proven(Step::Update, path) || judged.is_proven(Step::Create, path);
             has_worked && !suspects.iter().any(|other| body::is_related(other, path))
         });
-        self.settled = settled.into_iter().collect();
         if !has_object_failed && !self.updated.borrow().is_empty() {
             self.screening = Some(Screening {
                 outcome: self.best.outcome.clone(),
@@ -113,6 +107,29 @@ impl ResourceTest<'_, '_> {
             .proven
             .retain(|path, _| self.settled.contains(path));
         Ok(Next::TryLines)
+    }
+
+    /// A quick run has no other lifecycle, so this is the baseline unless a search has added lines.
+    fn conclude_quick_screening(&mut self, test_plan: TestPlan) -> Next {
+        if self.best.lines.is_empty() {
+            self.baseline = Some(self.best.clone());
+        }
+        self.settled = changeable_arguments(test_plan);
+        self.unsettle();
+        match self.judged(&self.best.outcome).has_failures() && self.may_improve() {
+            true => Next::TryLines,
+            false => Next::Conclude,
+        }
+    }
+
+    /// Lets the next experiment change all arguments, or in a quick run those that a failure is about.
+    pub(super) fn unsettle(&mut self) {
+        let (is_quick, outcome) = (self.context.effort.is_quick, &self.best.outcome);
+        self.settled.retain(|path| {
+            let is_it = |other: &str| !other.is_empty() && body::is_related(other, path);
+            let mut failures = outcome.failures();
+            is_quick && !failures.any(|((_, checked), one)| is_it(checked) || is_it(&one.attribute))
+        });
     }
 
     /// The outcome without the failures that the overrides accept.
@@ -138,6 +155,12 @@ impl ResourceTest<'_, '_> {
         if is_amiss || undecided.is_empty() || !undecided.iter().all(was_dropped) {
             return Ok(());
         }
+        if undecided
+            .iter()
+            .any(|path| self.may_be_alternative(test_plan, path))
+        {
+            return Ok(());
+        }
         let later = self
             .run_lifecycle(&self.best.analysis, Scope::Suspects(undecided))
             .await?;
@@ -147,6 +170,20 @@ impl ResourceTest<'_, '_> {
             self.best.outcome = screened;
         }
         Ok(())
+    }
+
+    /// Whether every create needs the reference, although it is optional. An object then mostly takes one of several, such
+    /// as a `device_id` or a `machine_id`, and only the experiment puts one in the place of another.
+    fn may_be_alternative(&self, test_plan: &TestPlan, path: &String) -> bool {
+        let is_optional = test_plan
+            .attribute(path)
+            .is_some_and(|one| one.presence != Presence::Required);
+        let is_demanded = self
+            .context
+            .adjustments(self.type_name)
+            .added
+            .contains(path);
+        is_optional && (is_demanded || test_plan.is_always_given(path))
     }
 
     fn accept_screening(&mut self) {
@@ -162,24 +199,25 @@ impl ResourceTest<'_, '_> {
         let screening = self.screening.take();
         let analysis = &self.best.analysis;
         let still_holds = !self.settled.is_empty() && self.best.lines.is_empty();
-        let completed = match screening.filter(|_| still_holds) {
-            Some(Screening { outcome, undecided }) if undecided.is_empty() => Some(outcome),
-            Some(Screening { outcome, undecided }) => Some(
-                outcome.completed_by(
-                    self.run_lifecycle(analysis, Scope::Suspects(undecided))
-                        .await?,
-                ),
-            ),
-            None => None,
+        let Some(Screening {
+            mut outcome,
+            undecided,
+        }) = screening.filter(|_| still_holds)
+        else {
+            return self.run_lifecycle(analysis, Scope::Whole).await;
         };
-        // If the suspects pass alone, only a whole lifecycle can find the arguments that they conflict with.
-        match completed.filter(|outcome| !outcome.has_unexplained_group()) {
-            Some(mut outcome) => {
-                outcome.blame_failed_groups();
-                Ok(outcome)
-            }
-            None => self.run_lifecycle(analysis, Scope::Whole).await,
+        if !undecided.is_empty() {
+            let later = self.run_lifecycle(analysis, Scope::Suspects(undecided));
+            outcome = outcome.completed_by(later.await?);
         }
+        // If the suspects pass alone, only a whole lifecycle can find the arguments that they conflict with.
+        if outcome.has_unexplained_group() {
+            let mut whole = self.run_lifecycle(analysis, Scope::Whole).await?;
+            whole.keep_proofs_of(&outcome);
+            return Ok(whole);
+        }
+        outcome.blame_failed_groups();
+        Ok(outcome)
     }
 
     /// The arguments with such a symptom, unless other types have already searched for a line against it in vain.
@@ -248,6 +286,15 @@ impl ResourceTest<'_, '_> {
             self.settled.contains(path) || self.settled.contains(&failure.attribute)
         })
     }
+}
+
+/// All that an experiment may change: the plain arguments, the references and the name.
+pub(super) fn changeable_arguments(test_plan: TestPlan) -> BTreeSet<String> {
+    let plain = candidates(&test_plan).into_iter();
+    plain
+        .chain(test_plan.references.into_keys())
+        .chain(test_plan.name)
+        .collect()
 }
 
 /// Whether the arguments that have passed may yet be part of a fault.

@@ -138,7 +138,7 @@ impl ResourceTest<'_, '_> {
         self.table.is_searched = true;
         let has_added = self.add_proposed(fixes);
         if has_added {
-            self.settled.clear();
+            self.unsettle();
         }
         self.learn_routes().await;
         Ok(has_added)
