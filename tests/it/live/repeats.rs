@@ -32,6 +32,17 @@ fn the_read_after_the_last_update_also_serves_the_destroy() {
     assert!(methods.contains("PATCH GET DELETE"), "{lines:#?}");
 }
 
+#[test]
+fn the_way_back_to_the_old_name_is_its_drift() {
+    let shop = vans(MOTTO, &[], |call| call.usual());
+    let van = shop.project.json("van", 0)["resources"]["shop_van"].take();
+    assert_eq!(van["arguments"]["name"]["drift"], "proven", "{van}");
+    let mut renames = shop.api.take();
+    renames
+        .retain(|(line, body)| line.starts_with("PATCH") && *body == json!({"name": body["name"]}));
+    assert_eq!(renames.len(), 2, "{renames:#?}");
+}
+
 /// The request lines for a van on a shelf, with ids that are `padding` and a number.
 fn requests_with_ids(padding: &'static str) -> Vec<String> {
     let id = "id: {type: string, readOnly: true}, shelf_id: {type: string}";

@@ -18,8 +18,8 @@ pub(super) struct Snapshot {
 
 impl Lifecycle<'_> {
     /// Simulates drift: applies each sample's second value, then puts back the earlier state. The next plan must show
-    /// the change, and its apply must revert it.
-    pub(super) async fn drift(&mut self, samples: &[Sample]) -> Checked {
+    /// the change, and its apply must revert it. `base` is the configuration before the samples.
+    pub(super) async fn drift(&mut self, samples: &[Sample], base: &Json) -> Checked {
         let (mut own, mut outside) = (Vec::new(), Vec::new());
         for sample in samples {
             match sample.other.clone() {
@@ -57,10 +57,24 @@ impl Lifecycle<'_> {
             return self.record_failure(Step::Update, samples, changed);
         }
         let changed = Vec::from_iter(own.iter().filter(|one| self.is_visible(&one.path)).cloned());
+        let drifted = self.snapshot();
         let noticed = self.expect_drift_in_plan(&changed, state, config).await;
         self.record_failure(Step::Drift, samples, noticed)?;
-        let repaired = self.update(&own).await;
-        self.record_failure(Step::Drift, samples, repaired)
+        if self.is_revert_needless(samples, base) {
+            let address = &self.subject.address;
+            self.fixture.terraform.set_state(address, drifted.state);
+            return Ok(());
+        }
+        let reverted = self.update(&own).await;
+        self.has_reverted_drift |= reverted.is_ok();
+        self.record_failure(Step::Drift, samples, reverted)
+    }
+
+    /// Whether it would only repeat the update that has just passed, and then have to be undone. That is so for a name:
+    /// its update is from `a` to `b`, and its drift from `b` to `a`.
+    fn is_revert_needless(&self, samples: &[Sample], base: &Json) -> bool {
+        let stays = |sample: &Sample| self.why_not_removed(&sample.path).is_some();
+        self.has_reverted_drift && self.subject.config == *base && samples.iter().all(stays)
     }
 
     pub(super) fn snapshot(&self) -> Snapshot {

@@ -137,9 +137,10 @@ impl Lifecycle<'_> {
             let (config, samples) = (self.subject.config.clone(), self.samples(&group).await);
             let id = self.id();
             let result = self.check_group(&samples, &config).await;
-            // The name comes last, and the destroy does not need the old one.
-            let is_renamed = group == self.test_plan.name.as_slice() && self.id() == id;
-            if result.is_ok() && is_renamed && groups.is_empty() && self.can_recreate() {
+            // The subsets go on from the last large group, and the destroy does not need the old name.
+            let may_stay = group.len() > 1 || group == self.test_plan.name.as_slice();
+            let is_last = groups.is_empty() && self.id() == id;
+            if result.is_ok() && may_stay && is_last && self.can_recreate() {
                 break;
             }
             if let Err(failure) = &result {
@@ -232,7 +233,7 @@ impl Lifecycle<'_> {
     }
 
     /// Runs all checks on one group. The first argument changes alone, so that one update has the smallest
-    /// configuration and the next must keep it.
+    /// configuration and the next must keep it. What remains of a rejected group changes at once.
     async fn check_group(&mut self, samples: &[Sample], config: &Json) -> Checked {
         let mut changed = samples.to_vec();
         changed.retain(|one| one.source != Source::Configured);
@@ -240,7 +241,10 @@ impl Lifecycle<'_> {
             return Ok(());
         }
         let earlier = self.snapshot();
-        for part in <[_; 2]>::from(changed.split_at(changed.len().min(1))) {
+        let alone = changed
+            .first()
+            .filter(|one| !self.was_in_rejected_group(&one.path));
+        for part in <[_; 2]>::from(changed.split_at(usize::from(alone.is_some()))) {
             let result = self.update(part).await;
             self.record_failure(
                 Step::Update,
@@ -248,6 +252,7 @@ impl Lifecycle<'_> {
                 result.and_then(|()| self.expect_read(samples)),
             )?;
         }
+        self.changed_alone.extend(alone.map(|one| one.path.clone()));
         for sample in &changed {
             self.record_pass(Step::Update, &sample.path);
             self.note_excluded(&sample.path).await;
@@ -261,7 +266,7 @@ impl Lifecycle<'_> {
             self.compare_refresh().await;
         }
         self.import().await;
-        match self.drift(samples).await {
+        match self.drift(samples, config).await {
             // The removal can still be tried.
             Err(failure) if samples.len() == 1 => {
                 if failure.cause == Cause::Rejected {
@@ -279,6 +284,11 @@ impl Lifecycle<'_> {
             Err(failure) => Err(failure),
             Ok(()) => self.remove(samples, true).await,
         }
+    }
+
+    fn was_in_rejected_group(&self, path: &String) -> bool {
+        let mut groups = self.outcome.failed_groups.iter();
+        groups.any(|group| group.failure.cause == Cause::Rejected && group.paths.contains(path))
     }
 
     /// Fails a group that has a value which the provider does not read, so that its arguments are tried one by one.

@@ -107,6 +107,10 @@ struct Lifecycle<'a> {
     lacks_parent_filters: bool,
     /// Whether the latest import has had no fault, so that an update may follow it.
     is_importable: bool,
+    /// The arguments that an update has added to the smallest configuration without any other.
+    changed_alone: BTreeSet<String>,
+    /// Whether an apply has reverted drift, here or in the screening.
+    has_reverted_drift: bool,
     subject: Instance,
     /// The smallest configuration.
     base: Json,
@@ -163,6 +167,8 @@ pub async fn run(
         filters_by_name: false,
         lacks_parent_filters: false,
         is_importable: false,
+        changed_alone: BTreeSet::new(),
+        has_reverted_drift: matches!(scope, Scope::Suspects(_)),
         subject: Instance::default(),
         base: Json::Null,
         initial: Json::Null,
@@ -214,7 +220,10 @@ impl Lifecycle<'_> {
             self.try_optional_targets().await;
             return false;
         }
-        self.plan_targets(Step::Create).await;
+        // The screening has done this for the same configuration.
+        if self.outcome.scope.is_none() {
+            self.plan_targets(Step::Create).await;
+        }
         self.import().await;
         if self.context.effort.is_quick {
             let is_usable = self.update_once().await;

@@ -2,7 +2,8 @@
 //!
 //! A group sets `password` and `password_hash` together, which hides that one changes the other. So the screening also
 //! applies *subsets* of the arguments, in which each is set at least once while any other is not. Four updates do that
-//! for six arguments, and six for twenty. If one shows *interplay*, the experiment measures every argument.
+//! for six arguments, and six for twenty. An argument that has been set alone is in none. If a subset shows *interplay*, the
+//! experiment measures every argument.
 
 use super::Lifecycle;
 use super::samples::{Sample, Source};
@@ -12,19 +13,20 @@ use crate::plan::is_stated;
 use serde_json::Value as Json;
 
 impl Lifecycle<'_> {
-    /// Returns whether a usable object is left.
+    /// Ends with the smallest configuration. Returns whether a usable object is left.
     pub(super) async fn apply_subsets(&mut self) -> bool {
-        let mut paths = self.sampled_paths();
+        let (base, mut paths) = (self.base.clone(), self.sampled_paths());
         paths.retain(|path| self.has_passed_update(path) && self.may_join_others(path));
         if paths.len() < 2 || !self.needs_subsets(&paths) {
-            return true;
+            return self.restore_config(base, None).await;
         }
-        let (base, adaptations) = (
-            self.subject.config.clone(),
-            self.outcome.adaptations.clone(),
-        );
+        let adaptations = self.outcome.adaptations.clone();
+        let applied = std::mem::replace(&mut self.subject.config, base.clone());
         let mut samples = self.samples(&paths).await;
-        samples.retain(|sample| sample.source != Source::Configured);
+        self.subject.config = applied;
+        samples.retain(|sample| {
+            sample.source != Source::Configured && !self.changed_alone.contains(&sample.path)
+        });
         let mut failure = None;
         for subset in subsets(samples.len()) {
             let previous = std::mem::replace(&mut self.subject.config, base.clone());

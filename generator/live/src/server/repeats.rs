@@ -4,6 +4,7 @@
 //!
 //! - The worker has sent no write since, to any object. The first read after a write always reaches the server.
 //! - It is no poll. So a response serves each Terraform command once, and a wait only after the same has once been in vain.
+//!   A 404 after a delete serves until the provider pauses.
 //! - The server is *steady*: after each value that the latest write had, two reads have once returned the same, in
 //!   this type or in three others. If
 //!   two ever differ, as with a lag or a background job, the worker sends all its reads.
@@ -11,11 +12,12 @@
 //! The ownership check takes nothing from here, and a response from here proves no ownership.
 
 use super::reuse::{has_headers, is_same};
-use super::{Exchange, Server};
+use super::{Exchange, Object, Server, State};
 use crate::body;
 use gen_search::tree;
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
+use tfsdk_rest::declaration::Method;
 use tfsdk_rest::observe::{HttpRequest, HttpResponse};
 
 /// The longest time that is added to the pause between two polls.
@@ -56,22 +58,14 @@ impl Steadiness {
     }
 }
 
-/// Whose object a read shows.
-#[derive(Clone, Copy, PartialEq)]
-enum Shown {
-    /// Not a single test object. A list also changes through the objects of others.
-    Other,
-    Own,
-    /// A test object with a lasting id.
-    Lasting,
-}
-
 #[derive(Default)]
 pub(super) struct Repeats {
     /// Since the latest write.
     reads: Vec<Read>,
     /// The values of that write.
     written: BTreeSet<WrittenValue>,
+    /// Whether it was a `DELETE`.
+    has_deleted: bool,
     /// The values after which the provider has waited, and no read has changed.
     unchanged: BTreeSet<WrittenValue>,
     is_unsteady: bool,
@@ -84,7 +78,6 @@ pub(super) struct Repeats {
 struct Read {
     request: HttpRequest,
     response: HttpResponse,
-    shown: Shown,
     /// Whether the current command may still take it.
     is_offered: bool,
 }
@@ -93,6 +86,7 @@ impl Repeats {
     fn note_write(&mut self, type_name: &str, write: &HttpRequest) {
         self.reads.clear();
         self.repetitions = 0;
+        self.has_deleted = write.method == Method::Delete;
 
         let sent = super::form::fields(&write.body);
         let values = tree::leaves(&sent).into_iter();
@@ -109,13 +103,13 @@ impl Repeats {
             .collect();
     }
 
+    /// `is_own` if it reads a single test object. A list also changes through the objects of others.
     fn note_read(
         &mut self,
         (request, response): (&HttpRequest, &HttpResponse),
-        shown: Shown,
+        is_own: bool,
         steadiness: &mut Steadiness,
     ) {
-        let is_own = shown != Shown::Other;
         let is_first = self.reads.is_empty();
         if let Some(at) = self
             .reads
@@ -139,7 +133,6 @@ impl Repeats {
         self.reads.push(Read {
             request: request.clone(),
             response: response.clone(),
-            shown,
             is_offered,
         });
     }
@@ -169,8 +162,20 @@ impl Repeats {
                 && has_headers(&read.request, request)
                 && has_headers(request, &read.request)
         })?;
-        (std::mem::take(&mut read.is_offered) && matches!(read.response.status, 200 | 404))
-            .then(|| read.response.clone())
+        let is_offered = read.is_offered && matches!(read.response.status, 200 | 404);
+        read.is_offered &= read.response.status == 404 && self.has_deleted && !self.polls;
+        is_offered.then(|| read.response.clone())
+    }
+}
+
+impl State {
+    fn object_read_by(&self, request: &HttpRequest) -> Option<&Object> {
+        self.objects.iter().find(|object| {
+            object.is_alive()
+                && object.history.deletion.is_none()
+                && (object.read.iter()).any(|read| read.may_lead_to(&request.path))
+                && object.paths().any(|path| path == request.path)
+        })
     }
 }
 
@@ -187,11 +192,14 @@ impl Server {
     /// provider may take it as its read before the write. The server still gets `GET /pets/7` directly before
     /// `PATCH /pets/7`. Only for an object with a lasting id may the reads of others lie in between.
     pub fn offer_only_proof(&self) {
+        let state = self.state();
         let worker = &mut *self.worker();
         let has_fresh_proof = worker.proof.is_some() && !worker.repeats.polls;
         worker.repeats.repetitions = 0;
         for read in &mut worker.repeats.reads {
-            read.is_offered = read.shown == Shown::Lasting && !worker.repeats.polls;
+            let object = state.object_read_by(&read.request);
+            let is_lasting = object.is_some_and(|one| one.has_lasting_id(one.id()));
+            read.is_offered = is_lasting && read.response.status == 200 && !worker.repeats.polls;
         }
         if let Some(latest) = worker.repeats.reads.last_mut() {
             latest.is_offered |= has_fresh_proof;
@@ -231,18 +239,8 @@ impl Server {
             return self.forget_reads();
         };
         let mut state = self.state();
-        let own = state.objects.iter().find(|object| {
-            object.is_alive()
-                && object.history.deletion.is_none()
-                && (object.read.iter()).any(|read| read.may_lead_to(&request.path))
-                && object.paths().any(|path| path == request.path)
-        });
-        let shown = match own {
-            Some(object) if object.has_lasting_id(object.id()) => Shown::Lasting,
-            Some(_) => Shown::Own,
-            None => Shown::Other,
-        };
-        (self.worker().repeats).note_read((request, response), shown, &mut state.steadiness);
+        let is_own = state.object_read_by(request).is_some();
+        (self.worker().repeats).note_read((request, response), is_own, &mut state.steadiness);
     }
 
     /// The earlier response that the provider may take for `request`.
