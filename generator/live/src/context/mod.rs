@@ -57,8 +57,8 @@ pub struct Context<'a> {
     pub sink: String,
     /// Each worker has its own.
     pub kept: Rc<RefCell<Kept>>,
-    /// Whether the screening of this worker's type has failed with some subset of the arguments.
-    pub has_failed_subset: Rc<Cell<bool>>,
+    /// The arguments whose subsets the screening of this worker's type has applied, if one of those has failed.
+    pub failed_subsets_of: Rc<RefCell<BTreeSet<String>>>,
     /// The secrets of that type which the server has kept in an update without their values.
     pub kept_secrets: Rc<RefCell<BTreeMap<String, KeptBy>>>,
     pub ceded_links: Rc<RefCell<CededLinks>>,
@@ -122,7 +122,7 @@ impl<'a> Context<'a> {
             activity: Rc::default(),
             kept: Rc::default(),
             sink,
-            has_failed_subset: Rc::default(),
+            failed_subsets_of: Rc::default(),
             kept_secrets: Rc::default(),
             ceded_links: Rc::default(),
             url,
@@ -153,7 +153,7 @@ impl<'a> Context<'a> {
             spared: spared.unwrap_or_default(),
             server: self.server.new_worker(),
             activity: Rc::default(),
-            has_failed_subset: Rc::default(),
+            failed_subsets_of: Rc::default(),
             kept_secrets: Rc::default(),
             kept: Rc::default(),
             ..self.clone()

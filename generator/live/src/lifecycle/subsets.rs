@@ -20,13 +20,15 @@ impl Lifecycle<'_> {
         if paths.len() < 2 || !self.needs_subsets(&paths) {
             return self.restore_config(base, None).await;
         }
+        paths.retain(|path| match self.is_screening {
+            true => !self.changed_alone.contains(path),
+            false => self.context.failed_subsets_of.borrow().contains(path),
+        });
         let adaptations = self.outcome.adaptations.clone();
         let applied = std::mem::replace(&mut self.subject.config, base.clone());
         let mut samples = self.samples(&paths).await;
         self.subject.config = applied;
-        samples.retain(|sample| {
-            sample.source != Source::Configured && !self.changed_alone.contains(&sample.path)
-        });
+        samples.retain(|sample| sample.source != Source::Configured);
         let mut failure = None;
         for subset in subsets(samples.len()) {
             let previous = std::mem::replace(&mut self.subject.config, base.clone());
@@ -46,7 +48,7 @@ impl Lifecycle<'_> {
                 result => failure = result.err(),
             }
             if let Some(failure) = &failure {
-                self.note_failed_subset(&chosen, failure);
+                self.note_failed_subset(&paths, &chosen, failure);
             }
             if failure.is_some() || self.outcome.has_interplay || self.is_over() {
                 break;
@@ -62,14 +64,20 @@ impl Lifecycle<'_> {
     fn needs_subsets(&self, paths: &[String]) -> bool {
         match self.is_screening {
             true => !self.outcome.has_interplay && !paths.iter().all(|path| self.is_recorded(path)),
-            false => self.outcome.scope.is_none() && self.context.has_failed_subset.get(),
+            false => {
+                self.outcome.scope.is_none() && !self.context.failed_subsets_of.borrow().is_empty()
+            }
         }
     }
 
-    fn note_failed_subset(&mut self, chosen: &[Sample], failure: &Failure) {
+    fn note_failed_subset(&mut self, all: &[String], chosen: &[Sample], failure: &Failure) {
         if self.is_screening {
             self.outcome.has_interplay = true;
-            return self.context.has_failed_subset.set(true);
+            return self
+                .context
+                .failed_subsets_of
+                .borrow_mut()
+                .extend(all.iter().cloned());
         }
         let Some(first) = chosen.first().filter(|_| !self.is_over()) else {
             return;

@@ -127,7 +127,9 @@ impl Server {
     /// Whether it has a child whose id is not known. A search may yet find that, but only while the parent exists.
     pub fn has_unidentified_child(&self, index: usize) -> bool {
         let mut children = self.children(index).into_iter().map(|one| self.object(one));
-        children.any(|child| child.stage == Stage::Created && child.ids.is_empty())
+        children.any(|child| {
+            child.stage == Stage::Created && child.own_key().is_some() && child.ids.is_empty()
+        })
     }
 
     /// Marks the object as gone, and the objects below its URL unless they can still be read.
