@@ -1,5 +1,10 @@
 # Written by `gen test --live --record`. A run fails if a check is worse.
 format: 1
+inputs:
+  live: ["http://127.0.0.1:21005/api"]
+  mapping: ["mapping.yaml"]
+  overrides: ["overrides.yaml"]
+  spec: ["openapi.json"]
 resources:
   nautobot_cable:
     "(object)": {create: proven, data_source: proven, destroy: proven, disappears: proven, drift: proven, import: proven, list: proven, plan: proven, reference: proven, remove: proven, rename: proven, update: proven}
@@ -19,8 +24,10 @@ resources:
     "termination_b_type": {create: untried, drift: untried, import: untried, remove: untried, update: untried}
     "terminations": {create: untried, drift: untried, import: untried, remove: untried, update: untried}
     "type": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
+  nautobot_cable_to_termination:
+    "(object)": {create: failed}
   nautobot_cable_type:
-    "(object)": {create: proven, data_source: proven, destroy: proven, disappears: proven, drift: proven, import: proven, list: proven, plan: proven, reference: proven, remove: proven, rename: proven, update: failed}
+    "(object)": {create: proven, data_source: proven, destroy: proven, disappears: proven, drift: proven, import: proven, list: proven, plan: proven, reference: proven, remove: proven, rename: proven, update: proven}
     "a_connectors": {create: proven, drift: untried, import: proven, remove: untried, update: untried}
     "b_connectors": {create: proven, drift: untried, import: proven, remove: untried, update: untried}
     "custom_fields": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
@@ -36,9 +43,7 @@ resources:
     "relationships": {create: accepted, drift: accepted, import: accepted, remove: accepted, update: accepted}
     "strands_per_lane": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "tag_ids": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
-    "total_lanes": {create: proven, drift: untried, import: proven, remove: untried, update: failed}
-  nautobot_cables_to_termination:
-    "(object)": {create: failed}
+    "total_lanes": {create: proven, drift: untried, import: proven, remove: untried, update: untried}
   nautobot_certificate_profile:
     "(object)": {create: proven, data_source: proven, destroy: proven, disappears: proven, drift: proven, import: proven, list: proven, plan: proven, reference: proven, remove: proven, rename: proven, update: proven}
     "certificate_file_path": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
@@ -464,7 +469,7 @@ resources:
     "subdevice_role": {create: proven, drift: untried, import: proven, remove: accepted, update: failed}
     "tag_ids": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "u_height": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
-  nautobot_device_types_to_software_image_file:
+  nautobot_device_type_to_software_image_file:
     "(object)": {create: proven, data_source: proven, destroy: proven, disappears: proven, drift: proven, import: proven, list: proven, plan: proven, reference: proven, remove: not_applicable, rename: not_applicable, update: not_applicable}
     "device_type_id": {create: proven, drift: proven, import: proven, remove: not_applicable, update: proven}
     "id": {create: proven, drift: not_applicable, import: proven, remove: not_applicable, update: not_applicable}
@@ -509,7 +514,7 @@ resources:
     "module_id": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "name": {create: proven, drift: proven, import: proven, remove: not_applicable, update: proven}
     "rear_port_id": {create: proven, drift: proven, import: proven, remove: not_applicable, update: proven}
-    "rear_port_position": {create: proven, drift: proven, import: proven, remove: accepted, update: proven}
+    "rear_port_position": {create: proven, drift: proven, import: proven, remove: not_applicable, update: proven}
     "relationships": {create: accepted, drift: accepted, import: accepted, remove: accepted, update: accepted}
     "tag_ids": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "type": {create: proven, drift: proven, import: proven, remove: not_applicable, update: proven}
@@ -522,7 +527,7 @@ resources:
     "label": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "module_type_id": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "name": {create: proven, drift: proven, import: proven, remove: not_applicable, update: proven}
-    "rear_port_position": {create: proven, drift: proven, import: proven, remove: accepted, update: proven}
+    "rear_port_position": {create: proven, drift: proven, import: proven, remove: not_applicable, update: proven}
     "rear_port_template_id": {create: proven, drift: proven, import: proven, remove: not_applicable, update: proven}
     "relationships": {create: accepted, drift: accepted, import: accepted, remove: accepted, update: accepted}
     "type": {create: proven, drift: proven, import: proven, remove: not_applicable, update: proven}
@@ -1064,11 +1069,11 @@ resources:
     "tag_ids": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "tenant_id": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
   nautobot_saved_view:
-    "(object)": {create: proven, data_source: proven, destroy: proven, disappears: proven, drift: proven, import: proven, list: proven, plan: proven, reference: not_applicable, remove: proven, rename: proven, update: proven}
+    "(object)": {create: proven, data_source: proven, destroy: proven, disappears: proven, drift: proven, import: proven, list: proven, plan: proven, reference: not_applicable, remove: proven, rename: proven, update: failed}
     "config": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "id": {create: proven, drift: not_applicable, import: proven, remove: not_applicable, update: not_applicable}
     "is_global_default": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
-    "is_shared": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
+    "is_shared": {create: proven, drift: proven, import: proven, remove: proven, update: failed}
     "name": {create: proven, drift: proven, import: proven, remove: not_applicable, update: proven}
     "view": {create: proven, drift: not_applicable, import: proven, remove: not_applicable, update: not_applicable}
   nautobot_software_image_file:
@@ -1380,9 +1385,9 @@ resources:
     "vpn_id": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "vpn_profile_id": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
   nautobot_vpn_tunnel_endpoint:
-    "(object)": {create: proven, data_source: proven, destroy: proven, disappears: proven, drift: proven, import: proven, list: proven, plan: proven, reference: proven, remove: proven, rename: not_applicable, update: proven}
+    "(object)": {create: proven, data_source: proven, destroy: proven, disappears: proven, drift: proven, import: proven, list: proven, plan: proven, reference: failed, remove: proven, rename: not_applicable, update: proven}
     "custom_fields": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
-    "device_id": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
+    "device_id": {create: proven, drift: proven, import: proven, remove: proven, update: failed}
     "id": {create: proven, drift: not_applicable, import: proven, remove: not_applicable, update: not_applicable}
     "protected_prefix_ids": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "protected_prefixes_dg_ids": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
@@ -1445,126 +1450,126 @@ resources:
     "tag_ids": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "tenant_id": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
 digests:
-  nautobot_cable: {requests: "fd85777fdc7e", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
-  nautobot_cable_type: {requests: "da65a8299751", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
-  nautobot_cables_to_termination: {requests: "d4200b539dc1", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
-  nautobot_certificate_profile: {requests: "715b26c59f53", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
-  nautobot_circuit: {requests: "ee1172da4741", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
-  nautobot_circuit_provider: {requests: "a149b6902150", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
-  nautobot_circuit_provider_network: {requests: "de8c0710e232", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
-  nautobot_circuit_termination: {requests: "dce5e651e8c9", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
-  nautobot_circuit_type: {requests: "b86b765d79b0", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
-  nautobot_cloud_account: {requests: "554df27ef600", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
-  nautobot_cloud_network: {requests: "0e303a69574d", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
-  nautobot_cloud_network_prefix_assignment: {requests: "350efeee75aa", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
-  nautobot_cloud_resource_type: {requests: "1d5532403b2b", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
-  nautobot_cloud_service: {requests: "ef71e90ec97d", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
-  nautobot_cloud_service_network_assignment: {requests: "d8a205e5be51", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
-  nautobot_cluster: {requests: "0e988d9e43c8", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
-  nautobot_cluster_group: {requests: "f06d8144445b", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
-  nautobot_cluster_type: {requests: "24e61fc80dbc", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
-  nautobot_config_context: {requests: "53c693493c74", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
-  nautobot_config_context_schema: {requests: "09a6903ca7b8", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
-  nautobot_console_port: {requests: "a9b820bdc1ea", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
-  nautobot_console_port_template: {requests: "c0727955d220", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
-  nautobot_console_server_port: {requests: "ecf085308494", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
-  nautobot_console_server_port_template: {requests: "2baf1aec12b1", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
-  nautobot_contact: {requests: "3015c98a8a70", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
-  nautobot_contact_association: {requests: "5d682c86412b", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
-  nautobot_controller: {requests: "2d44404fb938", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
-  nautobot_controller_managed_device_group: {requests: "a7efa18f1ca1", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
-  nautobot_controller_managed_device_group_radio_profile_assignment: {requests: "ffc652d3a240", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
-  nautobot_dcim_interface: {requests: "d08af9fd916d", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
-  nautobot_dcim_virtual_chassis: {requests: "8e01bd321506", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
-  nautobot_device: {requests: "941769662c1d", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
-  nautobot_device_bay: {requests: "762e077cb842", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
-  nautobot_device_bay_template: {requests: "7efa15e6b402", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
-  nautobot_device_cluster_assignment: {requests: "da9c1086d8d5", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
-  nautobot_device_family: {requests: "dd4a8545a1c2", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
-  nautobot_device_redundancy_group: {requests: "c30a3928220e", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
-  nautobot_device_type: {requests: "95926f5c8f15", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
-  nautobot_device_types_to_software_image_file: {requests: "0cedfe07f29a", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
-  nautobot_dynamic_group: {requests: "bf35ba5f216c", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
-  nautobot_dynamic_group_membership: {requests: "8571fa2a9f2f", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
-  nautobot_extra_object_metadata: {requests: "b1fef349a53b", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
-  nautobot_extra_status: {requests: "197ec50be387", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
-  nautobot_front_port: {requests: "265ed873f8fe", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
-  nautobot_front_port_template: {requests: "2248b1abd46f", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
-  nautobot_graphql_query: {requests: "030be0ea6c51", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
-  nautobot_group: {requests: "45b2e1da21a8", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
-  nautobot_health_check_monitor: {requests: "bf2fe4626685", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
-  nautobot_image_attachment: {requests: "f8eacd8e600e", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
-  nautobot_interface_redundancy_group: {requests: "a6156800ff07", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
-  nautobot_interface_redundancy_group_association: {requests: "faf0310c9d3d", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
-  nautobot_interface_template: {requests: "fa9121b2dd84", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
-  nautobot_interface_vdc_assignment: {requests: "8e735d6fa824", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
-  nautobot_inventory_item: {requests: "7c64d6d81b28", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
-  nautobot_ip_address: {requests: "c232bd8c2b53", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
-  nautobot_ip_address_range: {requests: "f178b206c66c", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
-  nautobot_ipam_ip_address_to_interface: {requests: "4182cebc1c9c", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
-  nautobot_ipam_service: {requests: "cab9a6dc4149", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
-  nautobot_load_balancer_pool: {requests: "22943e3ea673", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
-  nautobot_load_balancer_pool_member: {requests: "9222732f9a40", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
-  nautobot_load_balancer_pool_member_certificate_profile_assignment: {requests: "d6ff5e4c028e", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
-  nautobot_location: {requests: "c7e9e78477ca", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
-  nautobot_location_type: {requests: "d5863904069a", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
-  nautobot_manufacturer: {requests: "0e6fcb716bb6", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
-  nautobot_metadata_choice: {requests: "149aa1cd6976", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
-  nautobot_metadata_type: {requests: "d82e87dc4c68", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
-  nautobot_module: {requests: "f339def212df", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
-  nautobot_module_bay: {requests: "1ec631f02a4d", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
-  nautobot_module_bay_template: {requests: "e25a4ab397b6", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
-  nautobot_module_family: {requests: "4e6f4881f684", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
-  nautobot_module_type: {requests: "d7a6e0913380", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
-  nautobot_namespace: {requests: "daa9f3e2ac57", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
-  nautobot_note: {requests: "186abb0d0549", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
-  nautobot_platform: {requests: "bddbf82a6305", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
-  nautobot_power_feed: {requests: "cc750351d92a", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
-  nautobot_power_outlet: {requests: "a49d82a21504", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
-  nautobot_power_outlet_template: {requests: "61bd0434b5cb", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
-  nautobot_power_panel: {requests: "7d663194d7fd", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
-  nautobot_power_port: {requests: "8967da68b780", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
-  nautobot_power_port_template: {requests: "08743ec277f5", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
-  nautobot_prefix: {requests: "c46a2c6424a6", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
-  nautobot_prefix_location_assignment: {requests: "88406a5478cb", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
-  nautobot_rack: {requests: "39fd5171072b", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
-  nautobot_rack_group: {requests: "596db839b351", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
-  nautobot_rack_reservation: {requests: "617309995960", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
-  nautobot_radio_profile: {requests: "7fd12167a3ec", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
-  nautobot_rear_port: {requests: "7ef20bdac1d7", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
-  nautobot_rear_port_template: {requests: "cbfaf48b5a73", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
-  nautobot_rir: {requests: "a4d65ad4d383", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
-  nautobot_role: {requests: "98b0ed17ff2b", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
-  nautobot_route_target: {requests: "c5a2b003fb4d", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
-  nautobot_saved_view: {requests: "999526c4127c", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
-  nautobot_software_image_file: {requests: "39756a0508d8", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
-  nautobot_software_version: {requests: "2772bb72297b", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
-  nautobot_static_group_association: {requests: "b922e168c908", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
-  nautobot_supported_data_rate: {requests: "adf3891abdf1", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
-  nautobot_tag: {requests: "2862c7efd043", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
-  nautobot_team: {requests: "9dd5458d8f7f", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
-  nautobot_tenancy_tenant: {requests: "d39a8e1e86ef", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
-  nautobot_tenancy_tenant_group: {requests: "72ed2df69a47", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
-  nautobot_user_permission: {requests: "9b3a97601f5c", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
-  nautobot_virtual_device_context: {requests: "ddc25324592a", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
-  nautobot_virtual_machine: {requests: "883f9bf2cb15", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
-  nautobot_virtual_server: {requests: "3bedee7efaa7", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
-  nautobot_virtual_server_certificate_profile_assignment: {requests: "55511bdfa0de", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
-  nautobot_virtualization_interface: {requests: "2b567041e86b", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
-  nautobot_vlan: {requests: "0e784a70dc09", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
-  nautobot_vlan_group: {requests: "1fef35319933", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
-  nautobot_vlan_location_assignment: {requests: "7c632ef4da05", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
-  nautobot_vpn: {requests: "fb61cbee66c2", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
-  nautobot_vpn_phase_1_policy: {requests: "a4eeb0cf3427", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
-  nautobot_vpn_phase_2_policy: {requests: "67f4882ad000", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
-  nautobot_vpn_profile: {requests: "3c98a6a7c048", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
-  nautobot_vpn_profile_phase_1_policy_assignment: {requests: "2985b40fba98", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
-  nautobot_vpn_profile_phase_2_policy_assignment: {requests: "d227e101e4a5", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
-  nautobot_vpn_termination: {requests: "18a6960c6ad9", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
-  nautobot_vpn_tunnel: {requests: "d97e8e045a52", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
-  nautobot_vpn_tunnel_endpoint: {requests: "c878d2a1aa79", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
-  nautobot_vrf: {requests: "c4331810b9ca", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
-  nautobot_vrf_device_assignment: {requests: "a2c8d5b2affa", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
-  nautobot_vrf_prefix_assignment: {requests: "faa952787f61", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
-  nautobot_wireless_controller_managed_device_group_network_assignment: {requests: "feaa39296a4c", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
-  nautobot_wireless_network: {requests: "b8f0904422db", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
+  nautobot_cable: {requests: "5b7ccc7319e3", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
+  nautobot_cable_to_termination: {requests: "c0d6c4413ce3", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
+  nautobot_cable_type: {requests: "e32d5d531b31", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
+  nautobot_certificate_profile: {requests: "1c6b85200c30", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
+  nautobot_circuit: {requests: "ae0074fc92a6", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
+  nautobot_circuit_provider: {requests: "b757b6de76b8", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
+  nautobot_circuit_provider_network: {requests: "d820f175316a", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
+  nautobot_circuit_termination: {requests: "cc71751ba11e", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
+  nautobot_circuit_type: {requests: "3e97e484051f", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
+  nautobot_cloud_account: {requests: "60fa26ebfb1b", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
+  nautobot_cloud_network: {requests: "b1d9aaaa5723", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
+  nautobot_cloud_network_prefix_assignment: {requests: "9da90cd237c2", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
+  nautobot_cloud_resource_type: {requests: "7bd9632c74fe", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
+  nautobot_cloud_service: {requests: "b8f7c3f6999b", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
+  nautobot_cloud_service_network_assignment: {requests: "4288fead140c", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
+  nautobot_cluster: {requests: "e7cb33d96353", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
+  nautobot_cluster_group: {requests: "38207443f741", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
+  nautobot_cluster_type: {requests: "d97e0e7c7856", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
+  nautobot_config_context: {requests: "63740ae8d155", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
+  nautobot_config_context_schema: {requests: "23435b00e075", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
+  nautobot_console_port: {requests: "cceeb323ae16", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
+  nautobot_console_port_template: {requests: "6c089e0e3a0a", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
+  nautobot_console_server_port: {requests: "6f140e04640a", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
+  nautobot_console_server_port_template: {requests: "c7fbaf00492d", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
+  nautobot_contact: {requests: "43122d7655da", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
+  nautobot_contact_association: {requests: "5a71383a529f", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
+  nautobot_controller: {requests: "868b44b0476a", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
+  nautobot_controller_managed_device_group: {requests: "206cbe156d9d", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
+  nautobot_controller_managed_device_group_radio_profile_assignment: {requests: "0da2a6fb1edc", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
+  nautobot_dcim_interface: {requests: "29d8b4b2d811", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
+  nautobot_dcim_virtual_chassis: {requests: "f46d0b225d90", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
+  nautobot_device: {requests: "96356c17562d", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
+  nautobot_device_bay: {requests: "0e5c71a0e3dc", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
+  nautobot_device_bay_template: {requests: "0239f372e250", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
+  nautobot_device_cluster_assignment: {requests: "4d12fef7555b", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
+  nautobot_device_family: {requests: "e52ce3af85a4", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
+  nautobot_device_redundancy_group: {requests: "7bdda3332004", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
+  nautobot_device_type: {requests: "7285479e33a1", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
+  nautobot_device_type_to_software_image_file: {requests: "23029296fd15", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
+  nautobot_dynamic_group: {requests: "d31b73145998", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
+  nautobot_dynamic_group_membership: {requests: "40a928b98618", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
+  nautobot_extra_object_metadata: {requests: "152075cc4811", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
+  nautobot_extra_status: {requests: "f1863ab2db0c", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
+  nautobot_front_port: {requests: "37b05ded6dd2", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
+  nautobot_front_port_template: {requests: "27d508edd7d5", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
+  nautobot_graphql_query: {requests: "244c4e769dc7", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
+  nautobot_group: {requests: "ba72dccdab50", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
+  nautobot_health_check_monitor: {requests: "75aeb255befc", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
+  nautobot_image_attachment: {requests: "ec1f3f0ece71", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
+  nautobot_interface_redundancy_group: {requests: "1b09ef2f8433", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
+  nautobot_interface_redundancy_group_association: {requests: "689400c894bf", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
+  nautobot_interface_template: {requests: "a89c3a4f277a", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
+  nautobot_interface_vdc_assignment: {requests: "e884d305c191", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
+  nautobot_inventory_item: {requests: "67ffb6f0d9f2", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
+  nautobot_ip_address: {requests: "470ef769982c", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
+  nautobot_ip_address_range: {requests: "6bf438462e38", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
+  nautobot_ipam_ip_address_to_interface: {requests: "4cf21cc7086a", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
+  nautobot_ipam_service: {requests: "f2ca41b73300", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
+  nautobot_load_balancer_pool: {requests: "65be09c1ede1", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
+  nautobot_load_balancer_pool_member: {requests: "397e290c954c", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
+  nautobot_load_balancer_pool_member_certificate_profile_assignment: {requests: "6206ee6e5e78", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
+  nautobot_location: {requests: "de9c0740ee2e", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
+  nautobot_location_type: {requests: "dff6c2ab2f85", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
+  nautobot_manufacturer: {requests: "fa1a228e2d66", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
+  nautobot_metadata_choice: {requests: "d4e84b1e346b", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
+  nautobot_metadata_type: {requests: "a1df61437b45", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
+  nautobot_module: {requests: "873ef4e810b1", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
+  nautobot_module_bay: {requests: "0ba6ee840a39", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
+  nautobot_module_bay_template: {requests: "911b4d9415fb", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
+  nautobot_module_family: {requests: "a2be9c1853a7", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
+  nautobot_module_type: {requests: "3afb75418d5a", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
+  nautobot_namespace: {requests: "56c27aa18638", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
+  nautobot_note: {requests: "be91d2c5433f", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
+  nautobot_platform: {requests: "da3e558e844a", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
+  nautobot_power_feed: {requests: "cf26e531e944", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
+  nautobot_power_outlet: {requests: "7d73c5bd0434", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
+  nautobot_power_outlet_template: {requests: "3c49c3ba0736", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
+  nautobot_power_panel: {requests: "81d311dd4c5b", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
+  nautobot_power_port: {requests: "90dae501db55", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
+  nautobot_power_port_template: {requests: "db464249b608", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
+  nautobot_prefix: {requests: "83f49fb8f8bb", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
+  nautobot_prefix_location_assignment: {requests: "ca2a99117ded", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
+  nautobot_rack: {requests: "0b4240ffe254", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
+  nautobot_rack_group: {requests: "86aeaa65f67c", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
+  nautobot_rack_reservation: {requests: "dd291b6a521e", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
+  nautobot_radio_profile: {requests: "2bec1b13f549", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
+  nautobot_rear_port: {requests: "0a4288aeb18c", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
+  nautobot_rear_port_template: {requests: "fd4397c46b91", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
+  nautobot_rir: {requests: "d4d6e8f6daed", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
+  nautobot_role: {requests: "55ec0edc55d3", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
+  nautobot_route_target: {requests: "d7bb0505409f", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
+  nautobot_saved_view: {requests: "f4a1983ca7ef", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
+  nautobot_software_image_file: {requests: "2b79f70dbeaf", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
+  nautobot_software_version: {requests: "30df35d4bdf0", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
+  nautobot_static_group_association: {requests: "f73e39fafb74", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
+  nautobot_supported_data_rate: {requests: "da6861f148b3", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
+  nautobot_tag: {requests: "7b34ff3f90b5", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
+  nautobot_team: {requests: "b6e9c96c249f", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
+  nautobot_tenancy_tenant: {requests: "9c5e13936b47", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
+  nautobot_tenancy_tenant_group: {requests: "99b1c883dea7", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
+  nautobot_user_permission: {requests: "00b71c57641e", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
+  nautobot_virtual_device_context: {requests: "3a130239143a", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
+  nautobot_virtual_machine: {requests: "efe0eb54ef1f", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
+  nautobot_virtual_server: {requests: "3eab7aa75a80", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
+  nautobot_virtual_server_certificate_profile_assignment: {requests: "a65df915cc99", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
+  nautobot_virtualization_interface: {requests: "2c586785d3bd", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
+  nautobot_vlan: {requests: "efe4a999b280", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
+  nautobot_vlan_group: {requests: "225195aa4ff3", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
+  nautobot_vlan_location_assignment: {requests: "4ab36d0dc3b9", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
+  nautobot_vpn: {requests: "e7f9b59c54d4", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
+  nautobot_vpn_phase_1_policy: {requests: "ca398b2dca69", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
+  nautobot_vpn_phase_2_policy: {requests: "840c8afba91d", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
+  nautobot_vpn_profile: {requests: "3e0ad7cd9763", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
+  nautobot_vpn_profile_phase_1_policy_assignment: {requests: "432d1e826ee2", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
+  nautobot_vpn_profile_phase_2_policy_assignment: {requests: "85a01cde0311", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
+  nautobot_vpn_termination: {requests: "f0bdaf94a442", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
+  nautobot_vpn_tunnel: {requests: "1889d34fe7c6", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
+  nautobot_vpn_tunnel_endpoint: {requests: "74e7b594bb20", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
+  nautobot_vrf: {requests: "68684e6f8a8b", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
+  nautobot_vrf_device_assignment: {requests: "76f66cb62795", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
+  nautobot_vrf_prefix_assignment: {requests: "740713def4c5", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
+  nautobot_wireless_controller_managed_device_group_network_assignment: {requests: "f8cfaa4cfa6a", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}
+  nautobot_wireless_network: {requests: "7e27020fa14c", authentication: "4e81eb35ab05", base_path: "69a641e9f97e"}

@@ -34,9 +34,14 @@ rules:
   - {match: "*:*", where: {properties: object_type}, type: reference}
   - {match: "*:*_ids", sensitive: false}
   - {match: "module_bay:position", default: server}
+  - {match: "front_port*:rear_port_position", required: true}
   - {match: "{metadata_choice,vpn_profile_phase_1_policy_assignment,vpn_profile_phase_2_policy_assignment}:weight", default: 100}  # live: 3 resources; in `metadata_choice`, a new object has 100; without it, the remove check of `weight` failed (not-removed)
   - {match: "{dcim_interface,virtualization_interface,wireless_network}:enabled", default: true}  # live: 3 resources; in `dcim_interface`, a new object has true; without it, the remove check of `enabled` failed (not-removed)
 resources:
+  device:
+    read: {query: {exclude_m2m: false}}
+    attributes:
+      software_image_file_ids: {from: "software_image_files.*.id", read: always}
   inventory_item:
     read: {query: {exclude_m2m: false}}
     attributes:

@@ -53,7 +53,6 @@ rules:
   - {match: "vpn_tunnel_endpoint:protected_prefixes_dg_ids", reference: dynamic_group}
   - {match: "{*_interface,device,vpn_tunnel_endpoint}:{vrf_id,lag_id,tagged_vlan_ids,parent_bay_id,software_image_file_ids,source_ipaddress_id}", skip: it needs an assignment of a third object}
   - {match: "device:virtual_chassis_id", needs: [vc_position]}
-  - {match: "front_port*:rear_port_position", accept: {remove: the server requires it}}
   - {match: "{dcim_interface,interface_template}:type", values: [1000base-t, 10gbase-t]}
   - {match: "*:{associated,assigned}_object_type", values: [dcim.device], accept: {update: &typed the id decides it, drift: *typed}}
   - {match: "*:{associated,assigned}_object_id", reference: device}
