@@ -221,17 +221,24 @@ impl Server {
 
     /// Notes which of the run's objects a request has read, if any.
     pub(super) fn recognise(&self, read: &Exchange) {
-        let addressed: Vec<_> = (self.state().objects.iter().enumerate().rev())
+        let state = self.state();
+        let mut addressed: Vec<_> = (state.objects.iter().enumerate().rev())
             .filter(|(_, object)| object.is_alive())
             .filter_map(|(index, object)| {
-                let route = object.read.as_ref()?;
                 let mut id = object.parents.clone();
-                id.extend(route.matches(&read.request)?);
-                let is_other = !object.ids.contains(&id)
-                    && self.is_for_concrete_path(&read.request, &route.path);
-                (!is_other).then_some((index, id))
+                id.extend(object.read.as_ref()?.matches(&read.request)?);
+                Some((index, id))
             })
             .collect();
+        // Most reads have a known id, and are spared the search through all operations.
+        let is_known = |(index, id): &(usize, Parameters)| state.objects[*index].ids.contains(id);
+        if !addressed.iter().any(is_known) {
+            addressed.retain(|(index, _)| {
+                let mut routes = state.objects[*index].read.iter();
+                !routes.any(|route| self.is_for_concrete_path(&read.request, &route.path))
+            });
+        }
+        drop(state);
         for (index, id) in addressed {
             if self.interpret_read(index, &id, read).found().is_some() {
                 break;
