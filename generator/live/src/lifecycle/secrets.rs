@@ -167,14 +167,14 @@ impl Lifecycle<'_> {
             .history
             .accepted?;
         let keys = self.tracer(path, &Json::Null).own_keys(&update.sent)?;
-        let mut request = update.request;
+        let mut request = update.request.clone();
         // With its key, the server would only repeat its response.
         request
             .headers
             .retain(|(header, _)| !header.to_lowercase().contains("idempotency"));
         Some(Update {
             request,
-            sent: update.sent,
+            sent: update.sent.clone(),
             keys,
         })
     }

@@ -348,7 +348,7 @@ impl Server {
         let mut request = request.ok_or("its delete request needs more than its URL")?;
         // If the ownership check refuses a second delete, the response to the first one counts.
         let mut deleted = match self.send(&request).await {
-            Err(why) => object.history.deletion.clone().ok_or(why)?,
+            Err(why) => object.history.deletion.as_deref().cloned().ok_or(why)?,
             Ok(deleted) => deleted,
         };
         if matches!(deleted.status, 412 | 428) {

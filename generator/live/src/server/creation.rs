@@ -307,7 +307,7 @@ impl Server {
                 && (has_same_response || objects[index].has_got_back(other, exchange))
         });
         self.update(index, |object| {
-            object.creation = Some(exchange.clone());
+            object.creation = Some(exchange.clone().into());
             object.stage = match exchange.status {
                 400..500 => Stage::Rejected,
                 _ if is_repeated && !object.is_parent(&exchange.body) => Stage::Gone,

@@ -8,6 +8,7 @@ use crate::marks::{digest, has_mark, is_mark};
 use serde::{Deserialize, Serialize};
 use serde_json::Value as Json;
 use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
 use tfsdk_conventions::id::is_creation_time;
 use tfsdk_conventions::status::marks_deletion;
 
@@ -20,7 +21,7 @@ pub struct History {
     pub traits: Traits,
     /// The accepted delete.
     #[serde(skip)]
-    pub deletion: Option<Exchange>,
+    pub deletion: Option<Arc<Exchange>>,
     /// Whether the first read after that has missed the object.
     #[serde(skip)]
     pub is_gone_at_once: Option<bool>,
@@ -32,13 +33,13 @@ pub struct History {
     pub renames: Vec<Json>,
     /// The latest update that the server has accepted.
     #[serde(skip)]
-    pub accepted: Option<Exchange>,
+    pub accepted: Option<Arc<Exchange>>,
     /// The [`strings`] of all accepted updates.
     #[serde(skip)]
     pub strings: BTreeSet<(String, String)>,
     /// The latest response that is proven to show the object.
     #[serde(skip)]
-    seen: Option<Json>,
+    seen: Option<Arc<Json>>,
     /// The values of `seen` that the run has chosen, by JSON pointer.
     #[serde(skip)]
     chosen: BTreeMap<String, Json>,
@@ -86,7 +87,7 @@ impl History {
 
     /// The latest response that has shown the object, unless the object may have been deleted since.
     pub fn standing(&self) -> Option<&Json> {
-        self.seen.as_ref().filter(|_| !self.is_interrupted)
+        self.seen.as_deref().filter(|_| !self.is_interrupted)
     }
 
     /// Records a response that is proven to show the object. `created` is the request body of its create.
@@ -107,12 +108,12 @@ impl History {
             .collect();
         self.traits.learn(&all, marker, created);
         self.is_interrupted &= self.deletion.is_some();
-        (self.seen, self.is_unread) = (Some(found.clone()), false);
+        (self.seen, self.is_unread) = (Some(found.clone().into()), false);
     }
 
     pub fn note_write(&mut self, write: &Exchange, marker: &str) {
         if write.is_success() {
-            self.accepted = Some(write.clone());
+            self.accepted = Some(write.clone().into());
             self.strings.extend(strings(&write.sent));
         }
         if !(400..500).contains(&write.status) {
@@ -122,7 +123,7 @@ impl History {
     }
 
     pub fn note_deletion(&mut self, delete: &Exchange) {
-        self.deletion = Some(delete.clone());
+        self.deletion = Some(delete.clone().into());
         self.is_interrupted = true;
     }
 

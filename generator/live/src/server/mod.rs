@@ -452,10 +452,10 @@ impl Server {
         let mut state = self.state();
         state.secrets.learn(&exchange.sent, &self.token);
         // The text of an error is no secret, and neither are the ids of a whole list.
-        if exchange.is_success() && !exchange.body.is_array() {
-            state.secrets.learn(&exchange.body, &self.token);
+        match exchange.is_success() && !exchange.body.is_array() {
+            true => state.secrets.learn(&exchange.body, &self.token),
+            false => state.secrets.learn_pairs(&exchange.body, &self.token),
         }
-        state.secrets.learn_pairs(&exchange.body, &self.token);
         if let Some(reason) = state.access_failure(&exchange) {
             state.stopped.get_or_insert(reason);
         }

@@ -16,6 +16,7 @@ use crate::marks::{has_mark, is_mark, is_marked};
 use gen_model::model::{Gone, Method, OnDestroy, Resource, SoftDelete, Told, When};
 use serde::{Deserialize, Serialize};
 use serde_json::Value as Json;
+use std::sync::Arc;
 use tfsdk_conventions::Template;
 use tfsdk_rest::observe::matches_gone;
 
@@ -87,7 +88,7 @@ pub struct Object {
     #[serde(skip)]
     pub worker: usize,
     #[serde(skip)]
-    pub creation: Option<Exchange>,
+    pub creation: Option<Arc<Exchange>>,
     /// The latest response for the task that its create has started.
     #[serde(skip)]
     pub task: Json,

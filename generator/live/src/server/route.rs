@@ -318,11 +318,10 @@ impl Route {
 
     /// Whether `path` starts as this route does, up to its first parameter. That is quicker to see than a match.
     pub(super) fn may_lead_to(&self, path: &str) -> bool {
-        let start = self.path.split(['{', '%']).next().unwrap_or_default();
-        path.contains('%')
-            || path
-                .trim_start_matches('/')
-                .starts_with(start.trim_matches('/'))
+        let [own, other] = [&self.path, path].map(|one| one.trim_start_matches('/').as_bytes());
+        let shared = own.iter().zip(other).take_while(|(a, b)| a == b).count();
+        let next = own[shared..].iter().find(|byte| **byte != b'/');
+        matches!(next, None | Some(b'{' | b'%')) || path.contains('%')
     }
 
     /// `None` if a parameter is missing, or would lead to another path.

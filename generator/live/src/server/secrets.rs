@@ -172,11 +172,14 @@ impl Secrets {
             _ => !is_value(key) && names_secret(one),
         };
         let values = match pair {
-            Json::Object(all) if all.iter().any(says_secret) => all
-                .iter()
-                .filter(|(key, _)| is_value(key))
-                .map(|(_, one)| one)
-                .collect(),
+            Json::Object(all)
+                if all.keys().any(|key| is_value(key)) && all.iter().any(says_secret) =>
+            {
+                all.iter()
+                    .filter(|(key, _)| is_value(key))
+                    .map(|(_, one)| one)
+                    .collect()
+            }
             Json::Array(all)
                 if all.len() == 2 && names_secret(&all[0]) && !names_secret(&all[1]) =>
             {
@@ -360,9 +363,9 @@ fn is_secret_attribute(name: &str, attribute: &Attribute) -> bool {
 
 /// Whether the property holds the value of a name-value pair.
 fn is_value(key: &str) -> bool {
-    ["value", "values", "val", "content", "data"]
-        .iter()
-        .any(|end| normalised(key).ends_with(end))
+    let key = normalised(key);
+    let ends = ["value", "values", "val", "content", "data"];
+    ends.iter().any(|end| key.ends_with(end))
 }
 
 /// Masks each property of the objects in an envelope that is not known to be `plain`.
@@ -388,9 +391,10 @@ fn only_plain(mut value: Json, plain: &BTreeSet<String>) -> Json {
 
 /// The object or list that a string holds as JSON.
 fn embedded(text: &str) -> Option<Json> {
-    serde_json::from_str(text)
-        .ok()
-        .filter(|_| text.starts_with(['{', '[']))
+    match text.as_bytes().first()? {
+        b'{' | b'[' => serde_json::from_str(text).ok(),
+        _ => None,
+    }
 }
 
 fn is_token(text: &str) -> bool {
