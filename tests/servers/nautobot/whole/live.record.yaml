@@ -1,10 +1,5 @@
 # Written by `gen test --live --record`. A run fails if a check is worse.
 format: 1
-inputs:
-  live: ["http://127.0.0.1:21005/api"]
-  mapping: ["mapping.yaml"]
-  overrides: ["overrides.yaml"]
-  spec: ["openapi.json"]
 resources:
   nautobot_cable:
     "(object)": {create: proven, data_source: proven, destroy: proven, disappears: proven, drift: proven, import: proven, list: proven, plan: proven, reference: proven, remove: proven, rename: proven, update: proven}
