@@ -198,11 +198,16 @@ impl<'a> Context<'a> {
             "",
             |_| "stopping (a second Ctrl-C leaves the objects for `--cleanup`)",
         );
-        let parts = [step, wait, purpose, stop]
+        let masked = |text: &str| match text {
+            "" => String::new(),
+            text => self.server.mask(text),
+        };
+        let (wait, purpose) = (masked(wait), masked(purpose));
+        let parts = [step, &*wait, &*purpose, stop]
             .into_iter()
             .filter(|one| !one.is_empty());
         if !step.is_empty() {
-            (self.progress)(&self.server.mask(&Vec::from_iter(parts).join(", ")));
+            (self.progress)(&Vec::from_iter(parts).join(", "));
         }
     }
 

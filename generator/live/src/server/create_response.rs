@@ -54,6 +54,9 @@ impl Object {
     /// Whether the response to its create is `earlier`, another object of the run, as a get-or-create returns it: with
     /// the id and the marker of that one, and without its own marker.
     pub(super) fn has_got_back(&self, earlier: &Object, creation: &Exchange) -> bool {
+        if earlier.type_name != self.type_name {
+            return false;
+        }
         let id = |body| returned_id(body).map(|id| (id.pointer(), id.value));
         let earlier_id = earlier.creation.as_ref().and_then(|one| id(&one.body));
         let is_finished = creation.is_success() && creation.status != 202;
@@ -62,7 +65,6 @@ impl Object {
             || self.owner.as_ref() == Some(&earlier.marker);
         is_finished
             && !refers_to_it
-            && earlier.type_name == self.type_name
             && earlier_id.is_some_and(|one| Some(one) == id(&creation.body))
             && is_marked(&creation.body, &earlier.marker)
             && !has_mark(&creation.body, &self.marker)

@@ -57,17 +57,26 @@ impl Server {
         )))
     }
 
+    /// A worker changes only its own objects, so the others keep their latest text.
     fn text_of(&self, index: usize) -> Result<String, String> {
-        if let Some(text) = self.state().frozen.get(&index) {
+        let worker = self.worker().number;
+        let state = self.state();
+        let is_unchanged = state.frozen.contains(&index) || state.objects[index].worker != worker;
+        if is_unchanged && let Some(text) = state.texts.get(&index) {
             return Ok(text.clone());
         }
-        serde_json::to_string(&self.record_of(index)).map_err(|error| error.to_string())
+        drop(state);
+        let text =
+            serde_json::to_string(&self.record_of(index)).map_err(|error| error.to_string())?;
+        self.state().texts.insert(index, text.clone());
+        Ok(text)
     }
 
-    /// Lets each save reuse the object's text, until its next [`Self::update`].
+    /// Lets each save reuse the object's next text, until its next [`Self::update`].
     pub fn freeze(&self, index: usize) {
-        if let Ok(text) = self.text_of(index) {
-            self.state().frozen.insert(index, text);
+        let mut state = self.state();
+        if state.frozen.insert(index) {
+            state.texts.remove(&index);
         }
     }
 
@@ -96,6 +105,7 @@ impl Server {
     pub fn update(&self, index: usize, change: impl FnOnce(&mut Object)) {
         change(&mut self.state().objects[index]);
         self.state().frozen.remove(&index);
+        self.state().texts.remove(&index);
         if let Err(why) = self.save() {
             self.stop(&why);
         }

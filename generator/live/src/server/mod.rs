@@ -103,8 +103,10 @@ struct State {
     lingering: BTreeSet<String>,
     /// The objects whose delete was sent, whatever the response. A search may reset their history.
     sent_deletes: BTreeSet<usize>,
-    /// The journal's text for each object that is kept for later tests, and so does not change.
-    frozen: BTreeMap<usize, String>,
+    /// The journal's latest text for each object.
+    texts: BTreeMap<usize, String>,
+    /// The objects that are kept for later tests, and so do not change.
+    frozen: BTreeSet<usize>,
     secrets: Secrets,
     /// By type name: the latest resource whose secrets are known.
     prepared: BTreeMap<String, Resource>,

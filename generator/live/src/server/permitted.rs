@@ -4,7 +4,7 @@
 //! except that the test itself sends none that the mapping lists under `ignore`.
 
 use super::Server;
-use super::route::{bind, method};
+use super::route::{bind, may_start_with, method};
 use crate::plan::{Listed, Permitted};
 use tfsdk_conventions::Template;
 use tfsdk_rest::observe::HttpRequest;
@@ -16,6 +16,7 @@ impl Listed {
 
     fn matches(&self, request: &HttpRequest, path: &str) -> bool {
         method(self.method) == request.method
+            && may_start_with(path, &self.path)
             && bind(self.template().trim_matches('/'), path.trim_matches('/')).is_some()
     }
 }
@@ -64,5 +65,31 @@ impl Server {
             false => request.path.clone(),
         };
         operations.iter().any(|one| one.matches(request, &path))
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use proptest::prelude::*;
+    use proptest::test_runner::{Config, RngSeed};
+
+    proptest! {
+        #![proptest_config(Config { rng_seed: RngSeed::Fixed(1), cases: 5000, failure_persistence: None, ..Config::default() })]
+
+        #[test]
+        fn the_quick_comparison_rules_out_no_path_that_matches(
+            template in r"(/|a|:|%3A|%3a|\{id\}){0,4}",
+            path in r"(/|a|:|%3A|%3a|\{){0,4}",
+        ) {
+            let matches = bind(template.trim_matches('/'), path.trim_matches('/')).is_some();
+            prop_assert!(!matches || may_start_with(&path, &template));
+        }
+    }
+
+    #[test]
+    fn another_collection_is_ruled_out() {
+        assert!(may_start_with("/pets/7/toys", "/pets/{id}"));
+        assert!(!may_start_with("/pens/7", "/pets/{id}"));
     }
 }

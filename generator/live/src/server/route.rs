@@ -316,12 +316,8 @@ impl Route {
             .then(|| bind(self.path.trim_matches('/'), path.trim_matches('/')))?
     }
 
-    /// Whether `path` starts as this route does, up to its first parameter. That is quicker to see than a match.
     pub(super) fn may_lead_to(&self, path: &str) -> bool {
-        let [own, other] = [&self.path, path].map(|one| one.trim_start_matches('/').as_bytes());
-        let shared = own.iter().zip(other).take_while(|(a, b)| a == b).count();
-        let next = own[shared..].iter().find(|byte| **byte != b'/');
-        matches!(next, None | Some(b'{' | b'%')) || path.contains('%')
+        may_start_with(path, &self.path)
     }
 
     /// `None` if a parameter is missing, or would lead to another path.
@@ -467,6 +463,17 @@ pub fn split_link(link: &str) -> Option<(&str, &str)> {
         None => Some(link).filter(|path| path.starts_with('/'))?,
     };
     Some(rest.split_once('?').unwrap_or((rest, "")))
+}
+
+/// Whether `path` starts as `template` does, up to its first parameter. That is quicker to see than a match.
+pub(super) fn may_start_with(path: &str, template: &str) -> bool {
+    let [own, other] = [template, path].map(|one| one.strip_prefix('/').unwrap_or(one).as_bytes());
+    let is_plain = |byte: &u8| !matches!(byte, b'{' | b'%' | b'?');
+    let pairs = own.iter().zip(other);
+    let shared = pairs.take_while(|(a, b)| a == b && is_plain(a)).count();
+    // An escape or a further slash may spell the same path.
+    let differs = |byte: &u8| is_plain(byte) && *byte != b'/';
+    !(own.get(shared).is_some_and(differs) && other.get(shared).is_none_or(differs))
 }
 
 pub(super) fn is_below(path: &str, parent: &str) -> bool {
