@@ -196,7 +196,7 @@ part_styles() {
 
 part_fixes() {
   needs programs optimised_build
-  check "--fix on invented APIs" scripts/check/fixed-styles 4-20 28 32
+  check "--fix on invented APIs" scripts/check/fixed-styles 4-20 24 28 32
 }
 
 part_further_fixes() {

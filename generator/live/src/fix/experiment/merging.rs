@@ -22,8 +22,10 @@ impl Experiment<'_> {
         for (path, argument) in &self.table.arguments {
             let is_unset = body::get(&self.object.instance.config, path).is_null();
             // Removals are tried only after an update has stored the value. `call` is set if that was another
-            // operation.
-            let was_stored_by_update = argument.call.is_none() && !argument.removals.is_empty();
+            // operation. The update cannot erase what a follow-up request stores apart.
+            let was_stored_by_update = argument.call.is_none()
+                && !argument.removals.is_empty()
+                && self.follow_up_for(path).is_none();
             let is_independent = !path.contains('.') && self.fixture.companions(path).is_empty();
             if is_unset
                 && was_stored_by_update
