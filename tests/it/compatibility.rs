@@ -17,6 +17,7 @@ mod regenerated;
 mod retired;
 mod shop;
 mod tannery;
+mod vineyard;
 mod wharf;
 
 use api::Api;
@@ -152,6 +153,8 @@ fn mappings_and_models_load_and_give_no_breaking_change() {
         ("pottery", "package/model.yaml"),
         ("tannery", "crate/model.yaml"),
         ("tannery", "package/model.yaml"),
+        ("vineyard", "crate/model.yaml"),
+        ("vineyard", "package/model.yaml"),
         ("wharf", "model.yaml"),
     ] {
         let changes = succeed(

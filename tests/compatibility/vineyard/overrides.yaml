@@ -1,0 +1,3 @@
+rules:
+  - {match: "press:sensors", skip: No read shows their secrets.}
+  - {match: "press:valves", skip: No read shows their secrets.}
