@@ -10,6 +10,7 @@ mod findings;
 mod guidance;
 mod help;
 mod import;
+mod import_credentials;
 mod import_keys;
 mod import_references;
 mod import_selection;

@@ -12,7 +12,7 @@ use crate::diagnostic::nearest;
 use crate::files::Problem;
 use crate::model::{AttributeMap, Kind, Presence, Provider};
 use crate::source::glob;
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::str::FromStr;
 use tfsdk_testing::Value;
 
@@ -58,6 +58,18 @@ impl Condition {
             true => self.pattern.is_empty(),
             false => texts.iter().any(|text| glob::text(&self.pattern, text)),
         }
+    }
+
+    /// Whether an element of the list shows the attribute's value. Lists abbreviate collections, and some have `""`,
+    /// `0` or `false` for what they omit.
+    fn is_shown_in(&self, listed: &Value) -> bool {
+        let texts = texts(listed, &self.attribute);
+        let is_value = matches!(&texts[..], [text] if !["", "0", "false"].contains(&text.as_str()));
+        is_value && !passes_list(listed, &self.attribute)
+    }
+
+    fn applies_to(&self, type_name: &str) -> bool {
+        self.type_name.as_deref().is_none_or(|own| own == type_name)
     }
 }
 
@@ -112,31 +124,76 @@ impl Conditions {
             .any(|one| one.type_name.as_deref() == Some(type_name))
     }
 
+    /// Whether a condition applies to the type.
+    pub fn select_among(&self, type_name: &str) -> bool {
+        self.of(type_name).next().is_some()
+    }
+
+    /// Whether a condition on the type looks into the collection at `address`.
+    pub fn look_into(&self, type_name: &str, address: &str) -> bool {
+        let mut rests = self
+            .of(type_name)
+            .filter_map(|condition| condition.attribute.strip_prefix(address));
+        rests.any(|rest| rest.is_empty() || rest.starts_with('.'))
+    }
+
     pub fn verdict(&self, type_name: &str, state: &Value) -> Verdict {
-        if !self.hold(Some(type_name), state) {
+        self.verdict_by(type_name, state, |_| true)
+    }
+
+    /// The verdict, if the object's element of the list rules it out, so that it need not be read.
+    pub fn exclusion(&self, type_name: &str, listed: &Value) -> Option<Verdict> {
+        match self.verdict_by(type_name, listed, |condition| condition.is_shown_in(listed)) {
+            Verdict::Selected => None,
+            // Only the read may show whether its children are left out too.
+            Verdict::LeftOut if self.names(type_name) => None,
+            verdict => Some(verdict),
+        }
+    }
+
+    /// Whether the object's `state` has the values that its element of the list shows.
+    pub fn confirm(&self, type_name: &str, listed: &Value, state: &Value) -> bool {
+        self.of(type_name)
+            .filter(|condition| condition.is_shown_in(listed))
+            .all(|Condition { attribute, .. }| texts(listed, attribute) == texts(state, attribute))
+    }
+
+    fn of<'a>(&'a self, type_name: &'a str) -> impl Iterator<Item = &'a Condition> {
+        let all = self.0.iter();
+        all.filter(move |condition| condition.applies_to(type_name))
+    }
+
+    /// The verdict of the conditions for which `counts` holds.
+    fn verdict_by(
+        &self,
+        type_name: &str,
+        state: &Value,
+        counts: impl Fn(&Condition) -> bool,
+    ) -> Verdict {
+        let counted = self.of(type_name).filter(|condition| counts(condition));
+        let (of_type, of_all): (Vec<_>, Vec<_>) =
+            counted.partition(|condition| condition.type_name.is_some());
+        if !hold(&of_type, state) {
             Verdict::LeftOutWithChildren
-        } else if !self.hold(None, state) {
+        } else if !hold(&of_all, state) {
             Verdict::LeftOut
         } else {
             Verdict::Selected
         }
     }
+}
 
-    /// Whether the conditions that name `type_name`, or those that name no type, hold.
-    fn hold(&self, type_name: Option<&str>, state: &Value) -> bool {
-        let all = self
-            .0
+fn hold(conditions: &[&Condition], state: &Value) -> bool {
+    let (negated, others): (Vec<&Condition>, Vec<_>) = conditions
+        .iter()
+        .partition(|condition| condition.is_negated);
+    let has_match = |attribute: &str| {
+        others
             .iter()
-            .filter(|one| one.type_name.as_deref() == type_name);
-        let (negated, others): (Vec<_>, Vec<_>) = all.partition(|one| one.is_negated);
-        let has_match = |attribute: &str| {
-            others
-                .iter()
-                .any(|one| one.attribute == attribute && one.matches(state))
-        };
-        others.iter().all(|one| has_match(&one.attribute))
-            && !negated.iter().any(|one| one.matches(state))
-    }
+            .any(|other| other.attribute == attribute && other.matches(state))
+    };
+    others.iter().all(|other| has_match(&other.attribute))
+        && !negated.iter().any(|condition| condition.matches(state))
 }
 
 fn require_attribute(model: &Provider, types: &[&str], path: &str) -> Result<(), Problem> {
@@ -183,18 +240,35 @@ fn texts(value: &Value, path: &str) -> Vec<String> {
         Value::Dynamic(inner) => texts(&inner.1, path),
         Value::List(all) | Value::Set(all) => all.iter().flat_map(|one| texts(one, path)).collect(),
         Value::Map(all) | Value::Object(all) => {
-            // A key may have dots, as `app.kubernetes.io/name` has.
-            let whole = all.get(path).map(|one| (one, ""));
-            let first = || {
-                path.split_once('.')
-                    .and_then(|(name, rest)| Some((all.get(name)?, rest)))
-            };
-            whole
-                .or_else(first)
-                .map_or_else(Vec::new, |(one, rest)| texts(one, rest))
+            step(all, path).map_or_else(Vec::new, |(member, rest)| texts(member, rest))
         }
         Value::String(text) if path.is_empty() => vec![text.clone()],
         Value::Bool(_) | Value::Number(_) if path.is_empty() => vec![value.to_string()],
         _ => Vec::new(),
     }
+}
+
+/// Whether there is a list or a set on the way to `path`.
+fn passes_list(value: &Value, path: &str) -> bool {
+    match value {
+        Value::Dynamic(inner) => passes_list(&inner.1, path),
+        Value::List(_) | Value::Set(_) => true,
+        Value::Map(all) | Value::Object(all) => {
+            step(all, path).is_some_and(|(member, rest)| passes_list(member, rest))
+        }
+        _ => false,
+    }
+}
+
+/// The member with which `path` begins, and the rest of the path.
+fn step<'v, 'p>(
+    members: &'v BTreeMap<String, Value>,
+    path: &'p str,
+) -> Option<(&'v Value, &'p str)> {
+    // A key may have dots, as `app.kubernetes.io/name` has.
+    if let Some(member) = members.get(path) {
+        return Some((member, ""));
+    }
+    let (name, rest) = path.split_once('.')?;
+    Some((members.get(name)?, rest))
 }

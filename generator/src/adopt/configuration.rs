@@ -2,7 +2,7 @@
 //! is empty. Secrets become input variables.
 
 use super::expression::{Expression, Members, decoded, encodable};
-use super::{Names, resent, secret};
+use super::{Names, credential, resent, secret};
 use crate::lower::is_unmarked_secret;
 use crate::model::{Attribute, AttributeMap, Kind, Literal, Presence, Reset, Resource};
 use crate::view::hcl::quoted;
@@ -232,6 +232,12 @@ impl<'a> Builder<'a> {
                     }
                 };
                 Expression::List(all.iter().enumerate().map(one).collect())
+            }
+            // A key would be in the path and the name of its value's variable.
+            (_, Value::Map(all) | Value::Object(all))
+                if all.keys().any(|key| credential::is_in(key)) =>
+            {
+                self.suspected_secret(kind, value, place)
             }
             (_, Value::Map(all) | Value::Object(all)) => {
                 let one = |(key, one): (&String, _)| {

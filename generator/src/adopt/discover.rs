@@ -1,7 +1,7 @@
 //! Lists the objects of a resource type in each of its parents for `gen import`, and gives each a Terraform address.
 
 use super::route::{self, Routes};
-use super::{Adoption, Managed, Names, Severity, one_line, reason};
+use super::{Adoption, Managed, Names, Severity, credential, one_line, reason};
 use crate::model::{Literal, Resource, Validator};
 use serde_json::json;
 use std::collections::{BTreeMap, BTreeSet};
@@ -30,6 +30,8 @@ pub struct Found {
     pub identity: Value,
     /// Whether a given state has it.
     pub is_managed: bool,
+    /// Its values as the list has them, if a condition may need them.
+    pub listed: Option<Value>,
 }
 
 /// One parent in which to list.
@@ -73,7 +75,7 @@ impl Inventory {
         &mut self,
         core: &mut Core,
         (routes, managed): (&Routes<'_>, &Managed),
-        type_name: &str,
+        (type_name, objects): (&str, Objects),
         adoption: &mut Adoption,
     ) -> Result<Vec<Found>, String> {
         let resource = &routes.model.resources[type_name];
@@ -107,7 +109,7 @@ impl Inventory {
                     .list_into(
                         type_name,
                         config,
-                        Objects::Omitted,
+                        objects,
                         i64::from(self.limit) + 1,
                         &mut listed,
                     )
@@ -125,32 +127,42 @@ impl Inventory {
                 all.clear();
                 break;
             }
-            for one in listed {
-                all.entry(one.identity)
-                    .or_insert((one.display_name, scope.clone()));
+            for element in listed {
+                all.entry(element.identity.clone())
+                    .or_insert((element, scope.clone()));
             }
         }
         if adoption.notes.len() > earlier_notes {
             self.incomplete.insert(type_name.to_owned());
         }
-        let found = Self::named(managed, type_name, resource, all);
+        let mut found = Self::named(managed, type_name, resource, all);
+        let has_credential = |found: &mut Found| {
+            !found.is_managed && found.keys.values().any(|key| credential::is_in(key))
+        };
+        let withheld = found.extract_if(.., has_credential).count();
+        if withheld > 0 {
+            let reason = format!(
+                "the ID of {withheld} of its objects looks like a credential, which no file may have; use `terraform import`"
+            );
+            adoption.note(Severity::Skipped, type_name, reason);
+        }
         self.found.insert(type_name.to_owned(), found.clone());
         Ok(found)
     }
 
-    /// Gives an address to each of the `listed` objects, which have their display name and parent by their identity.
+    /// Gives an address to each of the `listed` objects, which stand with their parent under their identity.
     fn named(
         managed: &Managed,
         type_name: &str,
         resource: &Resource,
-        listed: BTreeMap<Value, (String, Scope)>,
+        listed: BTreeMap<Value, (Listed, Scope)>,
     ) -> Vec<Found> {
         let mut names = Names::besides(managed.names(type_name));
         // These get no block: their names only begin those of their children.
         let mut of_managed = Names::default();
-        let name = |(identity, (label, Scope { mut keys, parent })): (Value, (String, Scope))| {
+        let name = |(identity, (element, Scope { mut keys, parent })): (Value, (Listed, Scope))| {
             keys.extend(identity_keys(resource, &identity));
-            let mut base = object_name(resource, &keys, label);
+            let mut base = object_name(resource, &keys, element.display_name);
             if super::secret::is_in_text(&base) {
                 base.clear();
             }
@@ -168,6 +180,7 @@ impl Inventory {
                 keys,
                 identity,
                 is_managed,
+                listed: element.object,
             }
         };
         listed.into_iter().map(name).collect()

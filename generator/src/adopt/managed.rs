@@ -5,19 +5,20 @@ use super::discover::Keys;
 use crate::files::Problem;
 use crate::model::Provider;
 use serde_json::Value as Json;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 const PULL: &str = "pass the output of `terraform state pull`, or of `terraform show -json`";
 
 /// By resource type.
 #[derive(Debug, Default)]
-pub struct Managed(BTreeMap<String, Vec<Instance>>);
+pub struct Managed(BTreeMap<String, Instances>);
 
-#[derive(Debug)]
-struct Instance {
-    /// The name of its resource block.
-    name: String,
-    keys: Keys,
+#[derive(Debug, Default)]
+struct Instances {
+    /// The names of their resource blocks.
+    names: BTreeSet<String>,
+    /// Their keys, by the paths of those: an instance may lack a key that the provider block has.
+    keys: BTreeMap<Vec<String>, BTreeSet<Keys>>,
 }
 
 impl Managed {
@@ -57,34 +58,33 @@ impl Managed {
                             .to_owned(),
                 });
             }
-            let instance = Instance {
-                name: name.to_owned(),
-                keys,
-            };
-            self.0
-                .entry(type_name.to_owned())
-                .or_default()
-                .push(instance);
+            let instances = self.0.entry(type_name.to_owned()).or_default();
+            instances.names.insert(name.to_owned());
+            let paths = keys.keys().cloned().collect();
+            instances.keys.entry(paths).or_default().insert(keys);
         }
         Ok(())
     }
 
     /// Whether the object with these `keys` is among them.
     pub(super) fn has(&self, type_name: &str, keys: &Keys) -> bool {
-        let agrees =
-            |(path, value): (&String, &String)| keys.get(path).is_none_or(|own| own == value);
-        self.of(type_name)
-            .iter()
-            .any(|one| one.keys.iter().all(agrees))
+        let of_type = self.0.get(type_name).into_iter();
+        let mut groups = of_type.flat_map(|instances| &instances.keys);
+        groups.any(|(paths, managed)| {
+            let mut shared = keys.clone();
+            shared.retain(|path, _| paths.contains(path));
+            if shared.len() == paths.len() {
+                return managed.contains(&shared);
+            }
+            let agrees = |other: &Keys| shared.iter().all(|(path, value)| other[path] == *value);
+            managed.iter().any(agrees)
+        })
     }
 
     /// The names of the type's resource blocks, which no new block may have.
     pub(super) fn names(&self, type_name: &str) -> impl Iterator<Item = &str> {
-        self.of(type_name).iter().map(|one| one.name.as_str())
-    }
-
-    fn of(&self, type_name: &str) -> &[Instance] {
-        self.0.get(type_name).map_or(&[], Vec::as_slice)
+        let of_type = self.0.get(type_name).into_iter();
+        of_type.flat_map(|instances| instances.names.iter().map(String::as_str))
     }
 }
 

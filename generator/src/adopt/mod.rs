@@ -5,12 +5,13 @@
 //! | Question | Modules |
 //! | --- | --- |
 //! | Which objects does the server have? | `route`, `discover` |
-//! | Which of them does the user want? | `condition`, `managed` |
-//! | What is an object's configuration? | `object`, `configuration`, `expression`, `references`; `secret` and `resent` for its variables |
+//! | Which of them does the user want? | `condition`, `selector`, `managed` |
+//! | What is an object's configuration? | `object`, `configuration`, `expression`, `references`; `secret`, `credential` and `resent` for its variables |
 //! | How is it written? | `names`, `output` |
 
 mod condition;
 mod configuration;
+mod credential;
 mod discover;
 mod expression;
 mod managed;
@@ -21,6 +22,7 @@ mod references;
 mod resent;
 mod route;
 mod secret;
+mod selector;
 
 pub use condition::Condition;
 pub use managed::Managed;
@@ -35,11 +37,12 @@ use condition::{Conditions, Verdict};
 use discover::Found;
 use object::Imported;
 use route::Routes;
+use selector::{Choice, Selector};
 use serde::Serialize;
 use std::collections::{BTreeMap, BTreeSet};
 use tfsdk_conventions::suggestion::Suggestion;
 use tfsdk_rest::RestProvider;
-use tfsdk_testing::{Core, Failure, Message};
+use tfsdk_testing::{Core, Failure, Message, Objects};
 
 const OMITTED: &str = "looks like a secret and is left out; the server keeps its value";
 const RESENT: &str = "is not returned by the API, and updates need it; the first apply sends the value of its variable";
@@ -117,10 +120,11 @@ pub async fn adopt(model: &Provider, selection: Selection<'_>) -> Result<Adoptio
     let wanted = wanted(&model, selection.types)?;
     let routes = Routes::new(&model, selection.parents)?;
     let mut adoption = Adoption::default();
-    let mut core = connect(&served, &mut adoption).await?;
-    let mut inventory = discover::Inventory::new(selection.limit);
     let conditions = Conditions::new(&model, &wanted, selection.conditions)?;
     let wanted = matchable(&model, &conditions, selection, wanted)?;
+    let served = selector::with_whole_types(&served, &conditions);
+    let mut core = connect(&served, &mut adoption).await?;
+    let mut inventory = discover::Inventory::new(selection.limit);
     let mut run = Run {
         model: &model,
         conditions: &conditions,
@@ -130,10 +134,15 @@ pub async fn adopt(model: &Provider, selection: Selection<'_>) -> Result<Adoptio
         adoption,
     };
     for type_name in routes.parents_first(&wanted) {
+        let objects = if conditions.select_among(type_name) {
+            Objects::Included
+        } else {
+            Objects::Omitted
+        };
         let listed = inventory.list(
             run.core,
             (&routes, selection.managed),
-            type_name,
+            (type_name, objects),
             &mut run.adoption,
         );
         match listed.await {
@@ -196,33 +205,32 @@ impl Run<'_> {
                 .or_default();
             self.adoption.left_out.managed += found.iter().filter(|one| one.is_managed).count();
         }
-        for one in found {
-            let (address, is_new) = (one.address.to_string(), is_wanted && !one.is_managed);
+        let mut selector = Selector::new(self.model, self.conditions, type_name);
+        for object in found {
+            let (address, is_new) = (object.address.to_string(), is_wanted && !object.is_managed);
             if !is_new && !decides_on_children {
                 continue;
             }
-            let state = match object::read(self.core, resource, one).await {
-                Ok(Some(state)) => state,
-                Ok(None) => continue,
+            match selector.choose(self.core, object).await {
+                Ok(Choice::Selected(state)) if is_new => {
+                    let configured =
+                        self.importer
+                            .configure(self.core, (type_name, resource), object, state);
+                    let (imported, plan_problem) = configured.await;
+                    self.add(imported, plan_problem);
+                }
+                Ok(Choice::Selected(_) | Choice::Absent) => {}
+                Ok(Choice::Excluded(verdict)) => {
+                    self.adoption.left_out.unselected += usize::from(is_new);
+                    if verdict == Verdict::LeftOutWithChildren {
+                        excluded.insert(object.name.clone());
+                    }
+                }
                 Err(failure) => {
                     self.adoption
                         .note(Severity::Failed, &address, reason(&failure));
-                    excluded.extend(decides_on_children.then(|| one.name.clone()));
-                    continue;
+                    excluded.extend(decides_on_children.then(|| object.name.clone()));
                 }
-            };
-            let verdict = self.conditions.verdict(type_name, &state);
-            if verdict == Verdict::LeftOutWithChildren {
-                excluded.insert(one.name.clone());
-            }
-            if is_new && verdict == Verdict::Selected {
-                let configured =
-                    self.importer
-                        .configure(self.core, (type_name, resource), one, state);
-                let (object, plan_problem) = configured.await;
-                self.add(object, plan_problem);
-            } else if is_new {
-                self.adoption.left_out.unselected += 1;
             }
             self.core.set_state(&address, None);
         }
@@ -329,7 +337,7 @@ fn suggestion(name: Option<&str>) -> String {
 
 async fn connect(model: &Provider, adoption: &mut Adoption) -> Result<Core, Problem> {
     // States are read in the model's shape; only the output has blocks.
-    let provider = RestProvider::new(declared::flat_provider(model));
+    let provider = RestProvider::new(declared::flat_provider(model)).with_objects_as_listed();
     let service = tfsdk::serve::service(provider);
     let mut core = Core::attach(service)
         .await

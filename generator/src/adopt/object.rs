@@ -8,6 +8,7 @@ use super::{Names, reason};
 use crate::model::{PlanRule, Resource};
 use crate::view::Prefix;
 use std::collections::BTreeMap;
+use tfsdk::address::Address;
 use tfsdk_testing::{Core, Failure, Value};
 
 /// The shape of a path and the values of its parameters.
@@ -30,13 +31,14 @@ pub struct Importer {
     variables: Names,
 }
 
-/// Imports `found`, and returns its state. `None` for a singleton that does not exist.
+/// Imports `found` to `address`, and returns its state. `None` for a singleton that does not exist.
 pub async fn read(
     core: &mut Core,
     resource: &Resource,
     found: &Found,
+    address: &Address,
 ) -> Result<Option<Value>, Failure> {
-    let address = found.address.to_string();
+    let address = address.to_string();
     let imported = match &found.id {
         Some(id) => core.import(&address, id).await,
         None => {

@@ -1,5 +1,6 @@
 //! Recognises secrets that no schema marks, in maps, dynamic values and text, so that `gen import` does not write them.
 
+use super::credential;
 use super::expression::decoded;
 use crate::lower::is_secret_key;
 use tfsdk_conventions::secret::signs_url;
@@ -46,9 +47,9 @@ pub fn is_inside(value: &Value) -> bool {
         Value::List(all) | Value::Set(all) => {
             all.iter().any(is_inside) || (0..all.len()).any(|index| is_option_value(all, index))
         }
-        Value::Map(all) | Value::Object(all) => all
-            .iter()
-            .any(|(key, one)| is_entry(value, key) || is_inside(one)),
+        Value::Map(all) | Value::Object(all) => all.iter().any(|(key, member)| {
+            is_entry(value, key) || is_inside(member) || credential::is_in(key)
+        }),
         Value::Dynamic(inner) => is_inside(&inner.1),
         _ => false,
     }
@@ -56,6 +57,7 @@ pub fn is_inside(value: &Value) -> bool {
 
 pub fn is_in_text(text: &str) -> bool {
     text.contains("PRIVATE KEY-----")
+        || credential::is_in(text)
         || has_login(text)
         || has_key_in_url(text)
         || has_login_without_scheme(text)

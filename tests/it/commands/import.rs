@@ -9,6 +9,7 @@ use proptest::prelude::*;
 use proptest::strategy::ValueTree as _;
 use proptest::test_runner::TestRunner;
 use serde_json::{Value as Json, json};
+use std::cell::Cell;
 use std::collections::BTreeSet;
 use tests::preview::{Preview, assert_only_imports};
 use tfsdk::address::Address;
@@ -29,6 +30,7 @@ pub(super) struct Club {
     pub project: Project,
     api: FakeApi,
     workspace: Workspace,
+    requests: Cell<usize>,
 }
 
 impl Club {
@@ -52,6 +54,7 @@ impl Club {
             project,
             api,
             workspace: Workspace::new(),
+            requests: Cell::new(0),
         }
     }
 
@@ -71,13 +74,15 @@ impl Club {
         let output = command.output().expect("gen runs");
         let text = String::from_utf8([output.stdout, output.stderr].concat()).expect("UTF-8");
         assert_eq!(output.status.code(), Some(code), "{text}");
-        assert!(
-            self.api
-                .take()
-                .iter()
-                .all(|(line, _)| line.starts_with("GET "))
-        );
+        let requests = self.api.take();
+        assert!(requests.iter().all(|(line, _)| line.starts_with("GET ")));
+        self.requests.set(requests.len());
         text
+    }
+
+    /// The number of requests of the last run.
+    pub fn requests(&self) -> usize {
+        self.requests.get()
     }
 
     pub fn file(&self, name: &str) -> String {

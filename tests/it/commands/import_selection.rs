@@ -212,3 +212,60 @@ fn ignored_labels_are_left_out() {
     assert!(!text.contains("owner") && !text.contains("scan/"), "{text}");
     assert_eq!(text.matches("labels").count(), 1, "{text}");
 }
+
+#[test]
+fn conditions_see_ignored_and_default_labels() {
+    let environment = [
+        ("CLUB_IGNORE_LABELS_KEYS", "owner"),
+        ("CLUB_DEFAULT_LABELS", r#"{"site": "north"}"#),
+    ];
+    for (condition, expected) in [
+        ("labels.owner!=robot", "team.seals"),
+        ("labels.owner=robot", "team.otters"),
+        ("team:labels.owner=", "team.seals"),
+        ("labels.site=north", "team.otters team.seals"),
+    ] {
+        let club = Club::start(json!({
+            "/teams/1": {"id": "1", "name": "otters", "labels": {"owner": "robot", "site": "north"}},
+            "/teams/2": {"id": "2", "name": "seals", "labels": {"site": "north"}},
+        }));
+        let mapping =
+            "version: 7\nprovider: {default_values: [labels]}\nresources: {team: /teams}\n";
+        club.project.write("mapping.yaml", mapping);
+        let command = format!("import --type team --where {condition}");
+        club.run_with(&environment, &command, 0);
+        assert_eq!(imported(&club), expected, "{condition}");
+        assert!(!club.file("club_team.tf").contains("robot"));
+    }
+}
+
+/// Forty teams, whose elements in the list are `listed`.
+fn many_teams(listed: impl Fn(Json) -> Json) -> Club {
+    let team = |n| json!({"id": format!("{n}"), "name": format!("team-{n}"), "size": n});
+    let mut objects: Json = (1..=40).map(|n| (format!("/teams/{n}"), team(n))).collect();
+    objects["/teams"] = (1..=40).map(team).map(listed).collect();
+    Club::start(objects)
+}
+
+#[test]
+fn an_object_that_the_list_rules_out_is_not_read() {
+    for condition in ["name=team-7", "team:size=7"] {
+        let club = many_teams(|team| team);
+        let report = club.run(&format!("import --type team --where {condition}"), 0);
+        assert_has(&report, &["39 left out by `--where`"]);
+        assert_eq!(imported(&club), "team.team_7");
+        assert!(club.requests() < 10, "{}", club.requests());
+    }
+}
+
+#[test]
+fn a_list_that_omits_or_alters_a_value_rules_nothing_out() {
+    for size in [Json::Null, json!(0), json!(99)] {
+        let club = many_teams(|mut team| {
+            team["size"] = size.clone();
+            team
+        });
+        club.run("import --type team --where size=7", 0);
+        assert_eq!(imported(&club), "team.team_7", "{size}");
+    }
+}

@@ -18,7 +18,7 @@ use crate::data_source::RestDataSourceType;
 use crate::declaration::{self, Custom};
 use crate::ephemeral::RestEphemeralType;
 use crate::failure::Failure;
-use crate::resource::list_resource;
+use crate::resource::list_resource::{self, ListedObjects};
 use crate::resource::wrappers;
 use crate::resource::wrappers::keyed_maps::DataSourceWithMapsType;
 use async_trait::async_trait;
@@ -48,6 +48,7 @@ pub struct RestProvider {
     limit: Arc<Limit>,
     observer: Option<Arc<dyn Observer>>,
     configured: closing::Configured,
+    listed_objects: ListedObjects,
 }
 
 impl RestProvider {
@@ -60,6 +61,7 @@ impl RestProvider {
             limit: Arc::new(Limit::new(&connection)),
             observer: None,
             configured: Arc::default(),
+            listed_objects: ListedObjects::Whole,
         }
     }
 
@@ -74,6 +76,14 @@ impl RestProvider {
     #[must_use]
     pub fn limited_with(mut self, other: &Self) -> Self {
         self.limit = other.limit.clone();
+        self
+    }
+
+    /// The same provider, whose list resources read no object for the attributes that the list lacks.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn with_objects_as_listed(mut self) -> Self {
+        self.listed_objects = ListedObjects::AsListed;
         self
     }
 
@@ -344,7 +354,7 @@ impl Provider for RestProvider {
     }
 
     fn list_resource_types(&self) -> Vec<Box<dyn ListResourceType<Client>>> {
-        list_resource::types(self.declaration.resources)
+        list_resource::types(self.declaration.resources, self.listed_objects)
     }
 
     fn data_source_types(&self) -> Vec<Box<dyn DataSourceType<Client>>> {

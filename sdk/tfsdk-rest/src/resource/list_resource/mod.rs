@@ -29,14 +29,26 @@ use std::sync::Arc;
 use tfsdk::list_resource::{ListResource, ListResourceType};
 use tfsdk::schema::{Presence, Schema};
 
+/// The objects of a query with `include_resource`.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum ListedObjects {
+    /// A read adds the attributes that the list lacks.
+    Whole,
+    AsListed,
+}
+
 /// The list resource types of all resources that can be listed.
 pub(crate) fn types(
     resources: &'static [&'static declaration::Resource],
+    objects: ListedObjects,
 ) -> Vec<Box<dyn ListResourceType<Client>>> {
     let mut types: Vec<Box<dyn ListResourceType<Client>>> = Vec::new();
     for resource in resources {
         if let Some(list_type) = RestListResourceType::new(resource) {
-            types.push(Box::new(list_type));
+            types.push(Box::new(RestListResourceType {
+                objects,
+                ..list_type
+            }));
         }
     }
     types
@@ -47,6 +59,7 @@ pub(crate) fn types(
 pub struct RestListResourceType {
     declaration: &'static declaration::Resource,
     list: &'static Operation,
+    objects: ListedObjects,
 }
 
 impl RestListResourceType {
@@ -60,7 +73,11 @@ impl RestListResourceType {
         }
         // Terraform identifies each result by its resource identity.
         identity::schema::schema(declaration)?;
-        Some(Self { declaration, list })
+        Some(Self {
+            declaration,
+            list,
+            objects: ListedObjects::Whole,
+        })
     }
 }
 
@@ -104,6 +121,7 @@ impl ListResourceType<Client> for RestListResourceType {
                 .collect(),
             resource: RestResource::new(self.declaration, data),
             list: self.list,
+            objects: self.objects,
             translator: layout.map(|layout| Translator::new(self.declaration, layout)),
         })
     }
@@ -117,6 +135,7 @@ struct RestListResource {
     /// One for each collection that also gets default entries from the provider block, such as tags.
     splits: Vec<Split>,
     list: &'static Operation,
+    objects: ListedObjects,
 }
 
 fn named(attributes: &'static [Attribute], name: &str) -> Option<&'static Attribute> {

@@ -1,6 +1,6 @@
 //! Reads the pages of a resource's list, and sends Terraform one result for each element.
 
-use super::RestListResource;
+use super::{ListedObjects, RestListResource};
 use crate::client::parameters;
 use crate::exchange::elements::{Elements, Found};
 use crate::failure::Failure;
@@ -40,6 +40,7 @@ impl RestListResource {
         parameters::fill_needed(client, declaration.attributes, from, &mut config, is_needed)?;
         let request = ListRequest {
             config: &config,
+            include_resource: request.include_resource && self.objects == ListedObjects::Whole,
             ..request
         };
         let known = Known::nothing().config(request.config);
