@@ -59,18 +59,6 @@ pub struct Fault {
     pub detail: String,
 }
 
-/// Whether `errors` say that the provider has not sent a write that may erase a secret.
-pub fn is_stop_for_secret(errors: &str) -> bool {
-    errors.contains("was not sent, because it may erase a secret")
-        || errors.contains("was not sent, because it may erase a value")
-}
-
-/// Whether they say that it has not sent one that was built from an outdated plan or read.
-pub fn is_stop_for_change(errors: &str) -> bool {
-    errors.contains("was not sent, because it would undo")
-        || errors.contains("was not sent, because the API kept returning")
-}
-
 pub fn require(holds: bool, kind: Kind, detail: impl FnOnce() -> String) -> Result<(), Fault> {
     match holds {
         true => Ok(()),

@@ -2,7 +2,7 @@
 //!
 //! A seed gives a `draw` of `keys` within the rules of `validity`, and its `steps`. The draw has a `document`, a `mapping`, `values` and a `server`,
 //! which shares no code with the runtime. `run` applies each step, and `judge` compares what the server then stores.
-//! Only the steps in `excuses` may warn or stop, and `coverage` lists the mapping keys that are not drawn.
+//! Only the steps in `excuses` may warn or stop, `stops` limits how often, and `coverage` lists the mapping keys that are not drawn.
 //! `pinned` has the combinations that are too rare for a short run, `whole` the draws that others disturb,
 //! `inferred` the shapes on which mapping version 5 guesses, `objects` the lists whose objects have their own requests,
 //! `expressions` the conversions in jq, `twins` the histories of a secret with a write-only twin, and `claims` the comparison of sheets with what their providers do.
@@ -31,6 +31,7 @@ mod report;
 mod run;
 mod server;
 mod steps;
+pub mod stops;
 mod transcript;
 mod twins;
 mod validity;
@@ -46,6 +47,7 @@ use run::Outcome;
 use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::sync::atomic::{AtomicU64, Ordering};
 use steps::{Step, Transition, scenario};
+use stops::Tally;
 use transcript::Transcript;
 
 /// More than there are cores, because a draw pauses when a read lacks an update.
@@ -94,7 +96,7 @@ fn in_parallel<T: Send>(first: u64, count: u64, check: impl Fn(u64) -> T + Sync)
 fn an_apply_does_what_its_plan_showed() {
     let (first, count) = (number("SEED", 0), number("DRAWS", 280));
     let rows = in_parallel(first, count, |seed| check(seed, scenario(seed), count == 1));
-    judge_all(first, &rows);
+    judge_all("main", first, &rows);
 }
 
 /// The draws with a list of objects, which Terraform sees as a map.
@@ -111,10 +113,10 @@ fn an_apply_does_so_for_a_list_as_a_map() {
     });
     let rows = Vec::from_iter(rows.into_iter().flatten());
     assert!(count < 100 || !rows.is_empty());
-    judge_all(first, &rows);
+    judge_all("list as map", first, &rows);
 }
 
-fn judge_all(first: u64, rows: &[Row]) {
+fn judge_all(sweep: &str, first: u64, rows: &[Row]) {
     let count = rows.len() as u64;
     let failures = Vec::from_iter(rows.iter().filter_map(Row::line));
     if std::env::var("FAILURES").is_ok_and(|which| which == "all") {
@@ -125,6 +127,8 @@ fn judge_all(first: u64, rows: &[Row]) {
     let summary = format!("of {count} draws from SEED={first}, {failed} fail and {warned} warn");
     println!("{}{summary}", report::table(rows));
     assert!(failed == 0, "{summary}; repeat one with DRAWS=1");
+    let tally: Tally = rows.iter().map(|row| row.outcome.tally).sum();
+    tally.require_within_limit(sweep);
     // A short run may have more by chance.
     assert!(warned <= count.max(500) / 20, "{summary}");
 }

@@ -4,17 +4,19 @@ use super::document::document;
 use super::draw::{Draw, Update};
 use super::excuses::{Excuse, excuses};
 use super::generated::Generated;
-use super::judge::is_stop_for_secret;
 use super::judge::{Fault, Judge, Kind, require};
 use super::keys::Feature;
 use super::mapping::mapping;
 use super::server::Server;
 use super::steps::{Step, Transition};
+use super::stops::{StopLog, Tally};
 use super::transcript::{Transcript, private_state};
 use super::values::{SECRET, WRITE_ONLY, config, word};
 use fake_api::FakeApi;
 use serde_json::{Value as Json, json};
 use std::collections::BTreeSet;
+use std::sync::Arc;
+use tfsdk_rest::observe::Stop;
 use tfsdk_testing::{Action, Core, Failure, Message, Plan};
 
 const WIDGET: &str = "acme_widget.w";
@@ -24,6 +26,7 @@ pub struct Outcome {
     pub fault: Option<(Step, Fault)>,
     /// The excuses of the steps that warned.
     pub excuses: BTreeSet<Excuse>,
+    pub tally: Tally,
 }
 
 impl From<Failure> for Fault {
@@ -37,9 +40,10 @@ impl From<Failure> for Fault {
     }
 }
 
-async fn provider(draw: &Draw) -> Result<Core, Fault> {
+async fn provider(draw: &Draw, stops: Arc<StopLog>) -> Result<Core, Fault> {
     let generated = Generated::new(&document(draw), &mapping(draw), None)?;
-    Ok(Core::direct(tfsdk::serve::service(generated.provider())).await?)
+    let provider = generated.provider().observed_by(stops);
+    Ok(Core::direct(tfsdk::serve::service(provider)).await?)
 }
 
 struct Run<'a> {
@@ -58,6 +62,8 @@ struct Run<'a> {
     excuses: BTreeSet<Excuse>,
     /// Whether the provider has refused a write, which ends the draw.
     has_stopped: bool,
+    stops: Arc<StopLog>,
+    tally: Tally,
 }
 
 impl Run<'_> {
@@ -133,10 +139,11 @@ impl Run<'_> {
         let result = self.apply(config, step).await;
         self.api.state().refusal = None;
         let was_refused = self.api.state().refused.take().is_some();
+        let stops = self.stops.take();
         match result {
             Err(Failure::Errors(errors)) if was_refused => self.messages.extend(errors),
             // The next apply stops too, and is judged.
-            Err(failure) if is_stop_for_secret(&failure.to_string()) => {}
+            Err(Failure::Errors(_)) if stops.contains(&Stop::Secret) => {}
             other => other?,
         }
         // A warning of the refusal is no excuse for the next apply.
@@ -188,7 +195,8 @@ impl Run<'_> {
         let (stops, excuses): (Vec<_>, Vec<_>) = excuses(draw, transition)
             .into_iter()
             .partition(|one| one.0.is_for_stop());
-        self.has_stopped = result.is_err() && is_stop_for_secret(&warnings);
+        self.has_stopped = self.stops.take().contains(&Stop::Secret);
+        self.tally.count(self.has_stopped);
         if self.has_stopped {
             require(!stops.is_empty(), Kind::NeedlessStop, || warnings.clone())?;
             self.excuses.extend(stops.iter().map(|one| one.0));
@@ -269,7 +277,8 @@ pub async fn run(draw: &Draw, transitions: &[Transition], mut transcript: Transc
         format!("{}\n\n{}\n\n{mapping}", draw.summary(), document(draw))
     });
     let mut outcome = Outcome::default();
-    let core = match provider(draw).await {
+    let stops = Arc::<StopLog>::default();
+    let core = match provider(draw, stops.clone()).await {
         Ok(core) => core,
         Err(fault) => {
             outcome.fault = Some((Step::Create, fault));
@@ -289,6 +298,8 @@ pub async fn run(draw: &Draw, transitions: &[Transition], mut transcript: Transc
         unread_secret: 0,
         is_noop: false,
         has_stopped: false,
+        stops,
+        tally: Tally::default(),
         excuses: BTreeSet::new(),
     };
     for transition in transitions {
@@ -302,5 +313,6 @@ pub async fn run(draw: &Draw, transitions: &[Transition], mut transcript: Transc
         }
     }
     outcome.excuses = run.excuses;
+    outcome.tally = run.tally;
     outcome
 }

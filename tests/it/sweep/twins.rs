@@ -4,10 +4,17 @@
 //! After each, the server has the value that the configuration stands for, no state has a write-only value, and only a
 //! new value replaces the widget. The provider may stop only if a value has changed without its version.
 
+use super::stops::{StopLog, Tally};
 use super::transcript::private_state;
 use super::{Dice, in_parallel, number};
-use crate::convergence::api::{Api, Response, Store, api, document, text_of};
+use crate::convergence::api::{Api, Response, Store, document, text_of};
+use crate::convergence::declare;
+use fake_api::FakeApi;
 use serde_json::{Value as Json, json};
+use std::path::Path;
+use std::sync::Arc;
+use tfsdk_rest::RestProvider;
+use tfsdk_rest::observe::Stop;
 use tfsdk_testing::Action;
 
 const WIDGET: &str = "acme_widget.w";
@@ -157,12 +164,20 @@ fn next_setting(dice: &mut Dice, holder: usize, step: usize, last: Option<&Setti
     Setting { value, version }
 }
 
-async fn run(seed: u64) -> Result<(), String> {
-    let dice = &mut Dice(seed);
-    let shape = Shape::new(dice);
+async fn start(shape: Shape, stops: Arc<StopLog>) -> Api {
     let respond =
         move |store: &mut Store, line: &str, body: &Json| shape.respond(store, line, body);
-    let mut api = api(&shape.document(), &shape.mapping(), respond).await;
+    let server = FakeApi::scripted_with(Store::default(), respond);
+    let declaration = declare(Path::new(""), &shape.document(), &shape.mapping());
+    let core = stops.start(RestProvider::new(declaration), &server.url).await;
+    Api { core, server }
+}
+
+async fn run(seed: u64) -> Result<Tally, String> {
+    let dice = &mut Dice(seed);
+    let shape = Shape::new(dice);
+    let (stops, mut tally) = (Arc::<StopLog>::default(), Tally::default());
+    let mut api = start(shape, stops.clone()).await;
     let (mut applied, mut stored) = (Vec::<Setting>::new(), Vec::<String>::new());
     let mut history = format!("SEED={seed} {shape:?}");
     for step in 0..STEPS {
@@ -183,8 +198,11 @@ async fn run(seed: u64) -> Result<(), String> {
         let has_new_version = (settings.iter().zip(&applied))
             .any(|(new, old)| new.version.zip(old.version).is_some_and(|(a, b)| a != b));
         let fault = |what: String| Err(format!("{history}\n  {what}"));
-        match apply(&mut api, &config).await {
-            Err(error) if error.contains("may erase a secret") && wanted != configured => {
+        let result = apply(&mut api, &config).await;
+        let has_stopped = stops.take().contains(&Stop::Secret);
+        tally.count(has_stopped);
+        match result {
+            Err(_) if has_stopped && wanted != configured => {
                 if shape.stored(&api) != stored {
                     return fault(format!("a stop has left {:?}", shape.stored(&api)));
                 }
@@ -208,7 +226,7 @@ async fn run(seed: u64) -> Result<(), String> {
         }
         applied = settings;
     }
-    Ok(())
+    Ok(tally)
 }
 
 /// A warning counts as an error.
@@ -261,11 +279,13 @@ fn a_secret_moves_between_its_two_arguments_without_loss_or_leak() {
         builder.enable_all().build().unwrap().block_on(run(seed))
     };
     let results = in_parallel(number("SEED", 0), number("DRAWS", 32), check);
-    let faults = Vec::from_iter(results.into_iter().filter_map(Result::err));
+    let tally: Tally = results.iter().flatten().copied().sum();
+    let faults: Vec<_> = results.into_iter().filter_map(Result::err).collect();
     assert!(
         faults.is_empty(),
         "{} fail:\n{}",
         faults.len(),
         faults.join("\n")
     );
+    tally.require_within_limit("twins");
 }

@@ -2,6 +2,7 @@
 
 pub use super::adaptation::Adaptation;
 pub use super::codec::{Codec, Reading, Similarity};
+pub use crate::failure::Stop;
 
 use super::Client;
 use crate::declaration::{Method, Signing};
@@ -35,6 +36,9 @@ pub trait Observer: std::fmt::Debug + Send + Sync {
 
     /// Runs when a write of the resource type departs from its planned request, before the adapted request is sent.
     fn adapted(&self, _type_name: &str, _adaptation: Adaptation) {}
+
+    /// Runs when a plan or an apply of the resource type fails because the provider will not send a write.
+    fn stopped(&self, _type_name: &str, _stop: Stop) {}
 
     /// Whether the tool knows that its objects are new, and checks each outcome itself. The provider then warns where an
     /// outcome would stop it, so that the tool keeps an untainted object to examine.
@@ -280,6 +284,12 @@ impl Client {
         entry.emit(&format!("adaptation {name} in {type_name}"));
         if let Some(observer) = &self.observer {
             observer.adapted(type_name, adaptation);
+        }
+    }
+
+    pub(crate) fn report_stop(&self, type_name: &str, stop: Stop) {
+        if let Some(observer) = &self.observer {
+            observer.stopped(type_name, stop);
         }
     }
 

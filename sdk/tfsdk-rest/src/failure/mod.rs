@@ -1,15 +1,17 @@
 //! [`Failure`], the error type of this crate: what went wrong, and what the user and the maintainer can do.
 //!
-//! `advice` has the mapping lines that a failure suggests, `rejection` the message of its error response, and `not_found`
-//! what is needed to check a 404.
+//! `advice` has the mapping lines that a failure suggests, `rejection` the message of its error response, `not_found`
+//! what is needed to check a 404, and `stop` the reasons for not sending a write.
 
 mod advice;
 mod not_found;
 mod rejection;
+mod stop;
 
 pub(crate) use advice::{Lookup, Observation, Place, Trait, paragraph};
 pub(crate) use not_found::{ErrorBody, NotFound};
 pub(crate) use rejection::Rejection;
+pub use stop::Stop;
 
 use std::fmt;
 use std::sync::Arc;
@@ -40,17 +42,6 @@ pub(crate) struct Retry {
     pub asked_pause: Option<Duration>,
 }
 
-/// Why the provider has not sent a write.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Stop {
-    /// It may erase a secret.
-    Secret,
-    /// It was built from a read that may be outdated, so a new read may let it go on.
-    Outdated,
-    /// It would undo someone's change, and a new read cannot help.
-    Final,
-}
-
 /// Prints what happened, then what the user can do, then what the maintainer can do. Never holds a
 /// secret: text that may contain one is masked before it gets here.
 ///
@@ -70,6 +61,8 @@ pub(crate) struct Failure {
     /// The status of a successful response without a body.
     empty_status: Option<u16>,
     stop: Option<Stop>,
+    /// Whether the write must not start over from a new read, although it is outdated.
+    is_final: bool,
     /// Whether the text already says how the new object was saved.
     describes_state: bool,
     /// Whether a retry may succeed.
@@ -162,6 +155,17 @@ impl Failure {
 
     pub(crate) fn stop(&self) -> Option<Stop> {
         self.stop
+    }
+
+    #[must_use]
+    pub(crate) fn without_restart(mut self) -> Self {
+        self.is_final = true;
+        self
+    }
+
+    /// Whether a new read may let the write go on.
+    pub(crate) fn allows_restart(&self) -> bool {
+        self.stop == Some(Stop::Outdated) && !self.is_final
     }
 
     pub(crate) fn empty_status(&self) -> Option<u16> {

@@ -109,7 +109,7 @@ use crate::failure::Failure;
 use crate::hooks::{Known, Owner};
 use crate::private_state::Private;
 use std::sync::{Arc, Mutex, PoisonError, Weak};
-use tfsdk::Context;
+use tfsdk::{Context, Diagnostics};
 
 /// Plans, creates, reads, updates, deletes and imports the objects of a [`RestResourceType`].
 #[derive(Clone, Debug)]
@@ -182,6 +182,14 @@ impl RestResource {
     fn writing(&self) -> Option<Arc<Writing>> {
         let writing = self.writing.lock().unwrap_or_else(PoisonError::into_inner);
         writing.upgrade()
+    }
+
+    /// Reports the failure of a write or of its plan. The observer learns if it is a stop.
+    fn report(&self, verb: &str, failure: Failure, diagnostics: &mut Diagnostics) {
+        if let Some((client, stop)) = self.client.as_ref().zip(failure.stop()) {
+            client.report_stop(self.declaration.type_name, stop);
+        }
+        failure.report(self.cannot(verb), diagnostics);
     }
 
     /// The summary of a diagnostic, such as `Cannot create kiosk_drink`.

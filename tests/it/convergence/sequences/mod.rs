@@ -7,9 +7,10 @@ mod run;
 pub(crate) mod server;
 mod steps;
 
-use super::{Declared, WIDGET, declare, start};
+use super::{Declared, WIDGET, declare};
 use crate::random::known_failures::Known;
 use crate::random::{check_seeds, runner};
+use crate::sweep::stops::StopLog;
 use fake_api::FakeApi;
 use generator::mapping::Refresh;
 use meanings::{REWRITES, SHELF};
@@ -23,6 +24,7 @@ use std::collections::BTreeSet;
 use std::path::Path;
 use std::sync::{Arc, Mutex, OnceLock, PoisonError};
 use steps::{Arguments, Outside, Step};
+use tfsdk_rest::RestProvider;
 
 fn arguments() -> impl Strategy<Value = Vec<(&'static str, Json)>> {
     let values = vec![
@@ -345,8 +347,11 @@ async fn run_sequence(
             .respond(line, body)
     });
     let fixed = [("name", json!("a")), ("zone", json!("south"))];
+    let stops = Arc::<StopLog>::default();
+    let provider = RestProvider::new(declared(behaviour, false, refresh));
     let mut run = Run {
-        core: start(declared(behaviour, false, refresh), &api.url).await,
+        core: stops.start(provider, &api.url).await,
+        stops,
         server: &server,
         config: arguments.into_iter().chain(fixed).collect(),
         endpoint: &api.url,

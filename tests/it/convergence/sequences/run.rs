@@ -4,11 +4,12 @@ use super::meanings::{COLLECTIONS, SHELF, is_rearranged};
 use super::server::{Object, Server, UNDOCUMENTED, without_zeros};
 use crate::convergence::{WIDGET, expect_no_drift, snapshot};
 use crate::random::known_failures::Known;
+use crate::sweep::stops::StopLog;
 use generator::mapping::Refresh;
 use serde_json::{Value as Json, json};
 use std::cell::RefCell;
 use std::collections::BTreeSet;
-use std::sync::{Mutex, MutexGuard, PoisonError};
+use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use tfsdk_testing::value::to_json;
 use tfsdk_testing::{Action, Core, Failure, Message, Plan};
 
@@ -39,6 +40,7 @@ pub fn subjects(warning: &Message) -> impl Iterator<Item = &str> {
 
 pub struct Run<'a> {
     pub core: Core,
+    pub stops: Arc<StopLog>,
     pub server: &'a Mutex<Server>,
     pub config: Json,
     pub endpoint: &'a str,

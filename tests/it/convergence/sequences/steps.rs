@@ -4,10 +4,11 @@ use super::declared;
 use super::meanings::{GRADE, Rewrite, SHELF};
 use super::run::{Run, subjects};
 use super::server::{ADDED, UNDOCUMENTED, now};
-use crate::convergence::{WIDGET, expect_no_drift, start};
+use crate::convergence::{WIDGET, expect_no_drift};
 use crate::random::known_failures::Known;
-use crate::sweep::judge::is_stop_for_change;
 use serde_json::{Value as Json, json};
+use tfsdk_rest::RestProvider;
+use tfsdk_rest::observe::Stop;
 use tfsdk_testing::{Action, Failure, Message};
 
 const OTHER: &str = "acme_widget.other";
@@ -234,11 +235,12 @@ impl Run<'_> {
         self.configure(arguments);
         let plan = self.plan().await;
         self.server().loses_response = true;
+        self.stops.take();
         if let Err(failure) = self.apply(&plan).await {
             // Before the retry, a read shows what the server has added to the first attempt, as if someone else had.
             let adds_values = self.server().behaviour.fills || !self.config[SHELF].is_null();
             let text = failure.to_string();
-            let has_stopped = adds_values && is_stop_for_change(&text);
+            let has_stopped = adds_values && self.stops.take().contains(&Stop::Outdated);
             assert!(
                 has_stopped || text.contains("the worker has died"),
                 "{text}"
@@ -343,7 +345,7 @@ impl Run<'_> {
 
     async fn regenerate(&mut self) {
         let second = declared(self.server().behaviour, true, self.refresh);
-        let mut regenerated = start(second, self.endpoint).await;
+        let mut regenerated = self.stops.start(RestProvider::new(second), self.endpoint).await;
         for address in self.siblings().iter().chain([&WIDGET]) {
             regenerated.set_state(address, self.core.state(address).cloned());
         }

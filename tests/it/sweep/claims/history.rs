@@ -4,9 +4,13 @@ use super::subject::{Api, Probe, Subject};
 use super::values::{self, Scalars, at, scalars};
 use crate::sweep::generated::Generated;
 use crate::sweep::judge::Fault;
+use crate::sweep::stops::StopLog;
 use fake_api::{FakeApi, Request, Response};
 use serde_json::{Value as Json, json};
+use std::collections::BTreeSet;
 use std::fmt;
+use std::sync::Arc;
+use tfsdk_rest::observe::Stop;
 use tfsdk_testing::{Action, Core, Failure, Refreshed};
 
 pub struct Exchange {
@@ -24,6 +28,7 @@ pub struct Step {
     /// `None` if the plan has failed.
     pub action: Option<Action>,
     pub error: Option<String>,
+    pub stops: BTreeSet<Stop>,
     /// The error of a first attempt that has advised to apply again. The step then spans both attempts.
     pub first_error: Option<String>,
     /// Without those of the refresh before it.
@@ -142,6 +147,7 @@ impl Recorder {
 
 struct Run {
     core: Core,
+    stops: Arc<StopLog>,
     server: FakeApi<Recorder>,
     provider: Json,
     address: String,
@@ -170,6 +176,7 @@ impl Run {
 
     fn end<T>(&self, mut step: Step, result: Result<T, Failure>) -> Step {
         step.error = result.err().map(|failure| failure.to_string());
+        step.stops = self.stops.take();
         step.states[1] = self.state();
         let mut recorder = self.server.state();
         step.stored[1] = recorder.api.object();
@@ -203,7 +210,7 @@ impl Run {
             .take_if(|error| error.contains("If it is the API's default, apply again."));
         if step.first_error.is_some() {
             let second = self.apply(config).await?;
-            step.error = second.error;
+            (step.error, step.stops) = (second.error, second.stops);
             [_, step.stored[1]] = second.stored;
             [_, step.states[1]] = second.states;
             step.exchanges.extend(second.exchanges);
@@ -346,8 +353,11 @@ impl History {
             probe: None,
             exchanges: Vec::new(),
         };
+        let stops = Arc::<StopLog>::default();
+        let provider = generated.provider().observed_by(stops.clone());
         let mut run = Run {
-            core: Core::direct(tfsdk::serve::service(generated.provider())).await?,
+            core: Core::direct(tfsdk::serve::service(provider)).await?,
+            stops,
             server: FakeApi::start(recorder, Recorder::respond),
             provider: subject.provider.clone(),
             address: format!("acme_{}.it", subject.name),

@@ -5,6 +5,7 @@ use super::terraform::{Engine, Terraform};
 use crate::random::known_failures::{KNOWN_DRAWS, KnownDraw};
 use crate::sweep::draw::Dice;
 use crate::sweep::judge::{Fault, Kind};
+use crate::sweep::stops::Tally;
 use crate::sweep::transcript::Transcript;
 use crate::sweep::{in_parallel, number};
 use std::panic::{AssertUnwindSafe, catch_unwind};
@@ -29,6 +30,7 @@ pub struct Row {
     pub has_warned: bool,
     /// The server's writes and whether each run succeeded, which every engine must agree on.
     pub effects: Vec<String>,
+    tally: Tally,
 }
 
 impl Row {
@@ -62,6 +64,7 @@ impl Subject {
             summary: std::mem::take(&mut terraform.summary),
             has_warned: terraform.has_warned,
             effects: std::mem::take(&mut terraform.effects),
+            tally: terraform.tally,
         }
     }
 
@@ -81,6 +84,8 @@ impl Subject {
             failed == 0,
             "of {count} draws from SEED={first}, {failed} fail; repeat one with DRAWS=1"
         );
+        let tally: Tally = rows.iter().map(|row| row.tally).sum();
+        tally.require_within_limit(self.name);
     }
 
     pub fn require_passes(&self, seeds: &[u64]) {

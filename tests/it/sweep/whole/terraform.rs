@@ -4,16 +4,16 @@ use super::real::Real;
 use super::simulated::Simulated;
 use crate::sweep::generated::Generated;
 use crate::sweep::judge::{Fault, Kind, require};
-use crate::sweep::judge::{is_stop_for_change, is_stop_for_secret};
+use crate::sweep::stops::{StopLog, Tally};
 use crate::sweep::transcript::Transcript;
 use crate::sweep::values::{SECRET, WRITE_ONLY};
 use serde_json::Value as Json;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::{Arc, Mutex};
 use std::time::Duration;
 use tfplugin6::proto::provider_server::Provider;
 use tfsdk_rest::Client;
-use tfsdk_rest::observe::{Adaptation, HttpRequest, HttpResponse, Observer};
+use tfsdk_rest::observe::{Adaptation, HttpRequest, HttpResponse, Observer, Stop};
 use tfsdk_testing::Message;
 use tokio::sync::Notify;
 
@@ -42,6 +42,7 @@ pub struct Signals {
     pub interrupt: Arc<Notify>,
     /// Those that the provider has reported since the last run.
     adaptations: Arc<Mutex<Vec<Adaptation>>>,
+    stops: Arc<StopLog>,
 }
 
 /// The result of a plan, of an apply, or of both.
@@ -52,6 +53,7 @@ pub struct Outcome {
     /// What the plan showed for each resource that it changes.
     pub changes: Vec<Change>,
     pub adaptations: Vec<Adaptation>,
+    pub stops: BTreeSet<Stop>,
 }
 
 /// The attributes of a resource, or null where it does not exist. Unknown values are [`UNKNOWN`].
@@ -79,11 +81,11 @@ impl Outcome {
     }
 
     pub fn has_stopped_for_secret(&self) -> bool {
-        is_stop_for_secret(&self.text())
+        self.stops.contains(&Stop::Secret)
     }
 
     pub fn has_stopped_for_change(&self) -> bool {
-        is_stop_for_change(&self.text())
+        self.stops.contains(&Stop::Outdated) || self.stops.contains(&Stop::StaleRead)
     }
 
     pub fn succeeded(self) -> Result<Self, Fault> {
@@ -106,6 +108,7 @@ pub struct Terraform {
     /// False while an earlier mapping does not know that a value is secret.
     pub keeps_secrets: bool,
     pub effects: Vec<String>,
+    pub tally: Tally,
 }
 
 impl Terraform {
@@ -121,6 +124,7 @@ impl Terraform {
             has_warned: false,
             keeps_secrets: true,
             effects: Vec::new(),
+            tally: Tally::default(),
         }
     }
 
@@ -162,6 +166,9 @@ impl Terraform {
     /// Applies the last plan. The result includes the diagnostics of `planned`.
     pub async fn apply(&mut self, mut planned: Outcome) -> Result<Outcome, Fault> {
         if !planned.is_success() || !planned.has_changes {
+            if !planned.is_success() {
+                self.tally.count(!planned.stops.is_empty());
+            }
             return Ok(planned);
         }
         let setup = self.setup();
@@ -172,6 +179,8 @@ impl Terraform {
         let applied = self.record("apply", outcome)?;
         planned.messages.extend(applied.messages);
         planned.adaptations = applied.adaptations;
+        planned.stops = applied.stops;
+        self.tally.count(!planned.stops.is_empty());
         Ok(planned)
     }
 
@@ -217,6 +226,7 @@ impl Terraform {
         let mut outcome = outcome?;
         outcome.adaptations =
             std::mem::take(&mut *self.setup().signals.adaptations.lock().unwrap());
+        outcome.stops = self.setup().signals.stops.take();
         for adaptation in &outcome.adaptations {
             self.remark(adaptation.name());
         }
@@ -245,15 +255,19 @@ impl Setup {
     /// A provider process.
     pub fn service(&self) -> impl Provider + Clone + use<> {
         let provider = self.generated.provider();
-        let adaptations = self.signals.adaptations.clone();
-        tfsdk::serve::service(provider.observed_by(Arc::new(Witness { adaptations })))
+        let witness = Witness {
+            adaptations: self.signals.adaptations.clone(),
+            stops: self.signals.stops.clone(),
+        };
+        tfsdk::serve::service(provider.observed_by(Arc::new(witness)))
     }
 }
 
-/// Records adaptations, and shortens the pauses for a lagging read, since the servers count requests and not seconds.
+/// Records adaptations and stops, and shortens the pauses for a lagging read, since the servers count requests and not seconds.
 #[derive(Debug)]
 struct Witness {
     adaptations: Arc<Mutex<Vec<Adaptation>>>,
+    stops: Arc<StopLog>,
 }
 
 #[async_trait::async_trait]
@@ -268,6 +282,10 @@ impl Observer for Witness {
 
     fn adapted(&self, _: &str, adaptation: Adaptation) {
         self.adaptations.lock().unwrap().push(adaptation);
+    }
+
+    fn stopped(&self, type_name: &str, stop: Stop) {
+        self.stops.stopped(type_name, stop);
     }
 
     fn lag_pause(&self, _: Duration) -> Duration {

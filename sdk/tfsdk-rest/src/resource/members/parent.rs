@@ -8,7 +8,7 @@
 use crate::declaration::{Attribute, Resource, Step};
 use crate::exchange::poll::WaitFailure;
 use crate::exchange::{Accepted, Exchange, check_types};
-use crate::failure::{Failure, Observation, Trait};
+use crate::failure::{Failure, Observation, Stop, Trait};
 use crate::resource::RestResource;
 use crate::resource::waiting::{self, consistency};
 use crate::wire::request::{Content, Decision, Phase};
@@ -79,7 +79,8 @@ pub(super) fn unshown_addition(declaration: &Resource, collection: &'static Attr
         "The API accepted a new element of `{name}`, but does not show it. So the provider has not sent the remaining \
          removals. Check that the API knows each configured element, then apply again."
     );
-    Failure::of_attribute(name, text).suggest_if(
+    let failure = Failure::of_attribute(name, text).stopping(Stop::UnconfirmedElement);
+    failure.suggest_if(
         "the API only shows new elements late",
         declaration.type_name,
         &Observation::NewObjectNotFound,
@@ -97,7 +98,8 @@ pub(super) fn contradicted_element(
         "The API returns another value for `{address}` than was planned. So the provider has not sent the remaining \
          removals. Run `terraform plan` to see it, and configure a value that the API keeps."
     );
-    Failure::new(text).suggest_if(
+    let failure = Failure::new(text).stopping(Stop::UnconfirmedElement);
+    failure.suggest_if(
         "the API applies this value, but its responses do not show that",
         declaration.type_name,
         &Observation::Attribute(address, Trait::NeverShown),

@@ -17,7 +17,7 @@ use super::snapshot::Snapshot;
 use crate::convergence::unplanned::has_another_id;
 use crate::declaration::Equality;
 use crate::exchange::ledger::Takeover;
-use crate::failure::Failure;
+use crate::failure::{Failure, Stop};
 use crate::resource::ownership::shared_collections;
 use crate::resource::preserve::before;
 use crate::value::changes::value_changed;
@@ -113,4 +113,5 @@ pub(super) fn outdated_plan() -> Failure {
         "Someone else has added an element with this key since the plan, which did not show it.",
     )
     .or_advise("Plan again to see what an apply would do to that element.")
+    .stopping(Stop::ExistingElement)
 }

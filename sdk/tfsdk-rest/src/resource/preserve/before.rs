@@ -11,7 +11,7 @@
 
 use crate::declaration::{Attribute, Equality, Resource};
 use crate::exchange::{Exchange, Retries, further_reads};
-use crate::failure::{Failure, Observation};
+use crate::failure::{Failure, Observation, Stop};
 use crate::resource::RestResource;
 use crate::resource::state::settle;
 use crate::value::changes::value_changed;
@@ -141,6 +141,7 @@ pub(crate) fn lagging(declaration: &Resource, returned: &str) -> Failure {
     ))
     .or_advise("Plan and apply again later.")
     .suggest(declaration.type_name, Some(Observation::NewObjectNotFound))
+    .stopping(Stop::StaleRead)
 }
 
 pub(super) fn predates_state(

@@ -16,7 +16,7 @@ use super::{before, unchanged, unmanaged};
 use crate::convergence::Theirs;
 use crate::declaration::{Attribute, Body, Kind};
 use crate::exchange::{Retries, further_reads};
-use crate::failure::Failure;
+use crate::failure::{Failure, Stop};
 use crate::resource::state::settle;
 use crate::resource::write::{Write, check};
 use crate::value::{member, put};
@@ -48,7 +48,7 @@ pub(crate) async fn read_first(write: Write<'_>) -> Result<(), Failure> {
         }
         if !retries.pause().await {
             let failure = check::unsent(write, "the read before it did not find the object");
-            return Err(failure.or_advise(
+            return Err(failure.stopping(Stop::StaleRead).or_advise(
                 "If the object no longer exists, plan and apply again to recreate it.",
             ));
         }

@@ -46,7 +46,7 @@ pub(super) async fn run(
             let failure = siblings::blame_siblings(resource.declaration, writing, failure);
             let is_saved = response.state().is_some_and(|state| !state.is_null());
             let failure = if is_saved { failure.tainted() } else { failure };
-            failure.report(resource.cannot("create"), &mut response.diagnostics);
+            resource.report("create", failure, &mut response.diagnostics);
         }
     }
     waiting::warn_of_unknown(resource, &mut response.diagnostics);

@@ -67,8 +67,10 @@ impl tfsdk::resource::Resource for RestResource {
         let writing = siblings::begin_write(self);
         match delete::delete_object(self, request, response).await {
             Ok(()) => hooks::deleted(self.declaration, known, &mut response.diagnostics),
-            Err(failure) => siblings::blame_siblings(self.declaration, writing, failure)
-                .report(self.cannot("delete"), &mut response.diagnostics),
+            Err(failure) => {
+                let failure = siblings::blame_siblings(self.declaration, writing, failure);
+                self.report("delete", failure, &mut response.diagnostics);
+            }
         }
         waiting::warn_of_unknown(self, &mut response.diagnostics);
     }

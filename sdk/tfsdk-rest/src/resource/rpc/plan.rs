@@ -104,7 +104,7 @@ async fn check_requests(
     }
     let checked = write::check::check_planned_secrets(resource, request, response);
     if let Err(failure) = Box::pin(checked).await {
-        failure.report(resource.cannot("plan"), &mut response.diagnostics);
+        resource.report("plan", failure, &mut response.diagnostics);
     } else if !is_replacement
         && let Err(failure) =
             write::check::check_required_members(resource, request, &response.plan)

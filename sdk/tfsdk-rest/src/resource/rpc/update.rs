@@ -50,8 +50,10 @@ pub(super) async fn run(
     let writing = siblings::begin_write(resource);
     match update::update_object(resource, request, ignored, response).await {
         Ok(()) => applied::note_applied(resource, config),
-        Err(failure) => siblings::blame_siblings(resource.declaration, writing, failure)
-            .report(resource.cannot("update"), &mut response.diagnostics),
+        Err(failure) => {
+            let failure = siblings::blame_siblings(resource.declaration, writing, failure);
+            resource.report("update", failure, &mut response.diagnostics);
+        }
     }
     waiting::warn_of_unknown(resource, &mut response.diagnostics);
     if let Some(timeouts_block) = timeouts_block {

@@ -65,7 +65,7 @@ async fn require_unchanged(write: Write<'_>) -> Result<(), Failure> {
         names.retain(|name| replaced.iter().any(|one| one.name == *name));
         names.retain(|name| at(&read.value, name) != at(&earlier.value, name));
         if !names.is_empty() {
-            return Err(check::changed_outside(write, names).stopping(Stop::Final));
+            return Err(check::changed_outside(write, names).without_restart());
         }
     }
     Err(outdated(write))
@@ -118,7 +118,7 @@ impl<'a> Restarts<'a> {
     /// Pauses, and returns true, if `failure` is that of an outdated read, and another may be tried.
     pub(crate) async fn allow(&mut self, failure: &Failure) -> bool {
         self.is_doubtful |= failure.retry().is_doubtful;
-        failure.stop() == Some(Stop::Outdated) && self.pauses.pause().await
+        failure.allows_restart() && self.pauses.pause().await
     }
 
     /// The last `result`, which must tell of an attempt that may have been applied.

@@ -7,6 +7,7 @@ use super::{Claim, Meaning, Verdict, each};
 use super::{data_sources, validators};
 use crate::sweep::claims::sheet::matched;
 use crate::sweep::claims::values::{at, scalars};
+use tfsdk_rest::observe::Stop;
 use tfsdk_testing::Action;
 
 /// Those about the whole sheet go with the row `create`, which each has once.
@@ -63,17 +64,18 @@ fn succeeds(claim: &Claim<'_>) -> Verdict {
             return true;
         };
         let is_refused = may_refuse && destroys;
-        is_refused || lacks_requirement(claim, step) || asks_about_stop(claim, error)
+        let is_announced = step.stops.contains(&Stop::Secret) && asks_about_stop(claim, error);
+        is_refused || lacks_requirement(claim, step) || is_announced
     })
 }
 
-/// Whether `error` is a stop for a secret, and a question has announced it.
+/// Whether a question has announced a stop for a secret that `error` names.
 fn asks_about_stop(claim: &Claim<'_>, error: &str) -> bool {
     let questions = claim.sheet.questions.iter();
     let messages = questions.filter_map(|question| question["message"].as_str());
     let mut secrets =
         messages.filter_map(|message| matched("an update may erase the secret `%`, %", message));
-    secrets.any(|parts| error.contains(&format!("it may erase a secret: `{}`", parts[0])))
+    secrets.any(|parts| error.contains(&format!("`{}`", parts[0])))
 }
 
 /// A removed flag that stays true may have been kept, or reset to a default of true. Unless a create has shown that

@@ -11,6 +11,7 @@ use crate::sweep::values::{SECRET, word};
 use api::{Shape, TeamApi};
 use serde_json::{Value as Json, json};
 use std::collections::BTreeMap;
+use tfsdk_rest::observe::Stop;
 
 const TEAM: &str = "acme_team.t";
 const NAMES: [&str; 3] = ["ann", "bob", "cy"];
@@ -199,10 +200,7 @@ pub async fn play(
 }
 
 fn has_withheld_removals(outcome: &Outcome) -> bool {
-    !outcome.is_success()
-        && outcome
-            .text()
-            .contains("has not sent the remaining removals")
+    outcome.stops.contains(&Stop::UnconfirmedElement)
 }
 
 fn judge_replaced(wanted: &Wanted, shape: Shape, api: &TeamApi) -> Result<(), Fault> {

@@ -28,7 +28,6 @@ use crate::client::watch::{Event, Watched};
 use crate::declaration::Method;
 use crate::exchange::{Guarded, Omission, Refusal, Reply};
 use crate::failure::Failure;
-use crate::failure::Stop;
 use crate::resource::concurrency::shared_object;
 use crate::resource::waiting::consistency;
 use crate::value::entries;
@@ -143,7 +142,7 @@ async fn write_element(
                 }
                 continue;
             }
-            Err(failure) => return restarts.conclude(Err(failure.stopping(Stop::Final))),
+            Err(failure) => return restarts.conclude(Err(failure.without_restart())),
             Ok(reply) => reply,
         };
         match reply {
