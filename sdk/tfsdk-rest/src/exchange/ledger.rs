@@ -81,16 +81,6 @@ pub(crate) struct MemberEntry {
     pub adaptations: Adaptations,
 }
 
-/// The update of someone else's element, which the plan has shown as an addition.
-#[derive(Clone, Debug)]
-pub(crate) struct Takeover {
-    pub list: &'static str,
-    /// The name and value of the element's key, as messages show them.
-    pub key: String,
-    /// The members that the update has set or removed.
-    pub sent: Vec<&'static str>,
-}
-
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Ledger {
     entries: Vec<Entry>,
@@ -101,7 +91,6 @@ pub(crate) struct Ledger {
     secrets: RewrittenSecrets,
     /// The paths of the values of others that the writes have changed.
     side_effects: BTreeSet<String>,
-    takeovers: Vec<Takeover>,
     /// The addresses of the secrets that the update of an element has omitted, while the server reset other values.
     doubted_secrets: BTreeSet<String>,
     /// The generated secrets for which the response to a write had the mask of another value.
@@ -198,14 +187,6 @@ impl Ledger {
 
     pub(crate) fn take_side_effects(&mut self) -> BTreeSet<String> {
         std::mem::take(&mut self.side_effects)
-    }
-
-    pub(crate) fn add_takeover(&mut self, takeover: Takeover) {
-        self.takeovers.push(takeover);
-    }
-
-    pub(crate) fn take_takeovers(&mut self) -> Vec<Takeover> {
-        std::mem::take(&mut self.takeovers)
     }
 
     pub(crate) fn add_responses(&mut self, objects: Vec<Value>) {

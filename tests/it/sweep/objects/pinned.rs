@@ -247,29 +247,42 @@ async fn renewed_ids_stop_no_removal() {
 }
 
 #[tokio::test]
-async fn the_overwritten_values_of_a_shared_element_are_named() {
-    let draw = Draw {
-        features: vec![Feature::Shared],
-        ..Draw::default()
-    };
-    let mut run = created(draw, &[pool("a", 1)]).await;
-    run.api.state().intrude(Intrusion::Add);
-    let config = run.config(&json!([
-        pool("a", 1),
-        with(pool("other2", 1), "zone", "east")
-    ]));
-    let plan = run.core.plan(CLUSTER, config.clone()).await.unwrap();
-    let warnings = run.core.apply_plan(&plan, config).await.unwrap();
-    let summary = "`pools` already had an element with the `name` \"other2\"";
-    let warning = warnings.iter().find(|one| one.summary == summary);
-    assert!(
-        warning.is_some_and(|one| one.detail.contains("`pools.size`")),
-        "{warnings:?}"
-    );
+async fn a_new_element_takes_over_someone_elses_only_with_the_values_that_it_has() {
+    for features in [vec![Feature::Shared], vec![Feature::Shared, Feature::Map]] {
+        let draw = Draw {
+            features: [features, vec![Feature::Secrets]].concat(),
+            ..Draw::default()
+        };
+        let mut run = created(draw, &[pool("a", 1)]).await;
+        run.api.state().intrude(Intrusion::Add);
+        let size = run.api.state().pool("other2").unwrap().values["size"].clone();
+        let theirs = json!({"name": "other2", "size": size, "zone": "east"});
+        for (name, value) in [
+            ("size", json!(1)),
+            ("zone", json!("west")),
+            ("password", json!("hunter-b")),
+        ] {
+            let pools = [pool("a", 2), with(theirs.clone(), name, value)];
+            let error = apply(&mut run, &pools).await.unwrap_err().to_string();
+            assert!(
+                error.contains(&format!("not overwritten its `{name}`")),
+                "{error}"
+            );
+            assert!(run.api.take_writes().is_empty());
+            assert_eq!(run.state().len(), 1);
+        }
+        assert!(
+            writes(&mut run, &[pool("a", 1), theirs.clone()])
+                .await
+                .is_empty()
+        );
+        let pools = [pool("a", 1), with(theirs, "size", 1)];
+        assert_eq!(writes(&mut run, &pools).await.len(), 1);
+    }
 }
 
 #[tokio::test]
-async fn a_secret_that_is_set_in_an_existing_element_is_not_said_to_have_changed() {
+async fn the_first_apply_after_an_import_sets_the_secret_of_a_shared_element() {
     let draw = Draw {
         features: vec![Feature::Secrets, Feature::Shared],
         ..Draw::default()
@@ -281,15 +294,6 @@ async fn a_secret_that_is_set_in_an_existing_element_is_not_said_to_have_changed
     let config = run.config(&json!(pools));
     let plan = run.core.plan(CLUSTER, config.clone()).await.unwrap();
     let warnings = run.core.apply_plan(&plan, config).await.unwrap();
-    let summaries = Vec::from_iter(warnings.iter().map(|warning| &warning.summary));
-    assert_eq!(
-        summaries,
-        ["`pools` already had an element with the `name` \"a\""]
-    );
-    assert!(
-        warnings[0]
-            .detail
-            .contains("may have overwritten its values for `pools.password`.")
-    );
-    assert!(!warnings[0].detail.contains("hunter-a"));
+    assert!(warnings.is_empty(), "{warnings:?}");
+    assert!(run.api.take_writes().concat().contains("hunter-a"));
 }

@@ -7,7 +7,6 @@ use crate::sweep::judge::{Fault, Kind, require};
 use crate::sweep::transcript::Transcript;
 use fake_api::FakeApi;
 use serde_json::{Value as Json, json};
-use tfsdk_testing::value::to_json;
 use tfsdk_testing::{Action, Core, Failure, Plan};
 
 pub const CLUSTER: &str = "acme_cluster.c";
@@ -147,9 +146,7 @@ impl Run {
                     .for_each(|pool| pool.token = None);
                 Ok(true)
             }
-            Ok(mut warnings) => {
-                let expected = self.takeovers_of_passwords(step, &plan, &before);
-                warnings.retain(|warning| !expected.contains(&warning.summary));
+            Ok(warnings) => {
                 require(warnings.is_empty(), Kind::UnexcusedWarning, || {
                     warnings[0].to_string()
                 })?;
@@ -168,26 +165,6 @@ impl Run {
             }
             Err(other) => Err(other.into()),
         }
-    }
-
-    /// The warnings for each pool with a password that the plan adds, although the server has it. A shared list hides
-    /// such pools, as after an import.
-    fn takeovers_of_passwords(&self, step: &Step, plan: &Plan, pools: &[Pool]) -> Vec<String> {
-        let prior: Json = serde_json::from_str(&to_json(&plan.prior)).unwrap();
-        let listed = listed(&prior["pools"]);
-        let taken = step.pools.iter().flatten().filter(|pool| {
-            self.draw.has(Feature::Shared)
-                && pool["password"].is_string()
-                && pools.iter().any(|stored| pool["name"] == stored.name())
-                && listed.iter().all(|own| own["name"] != pool["name"])
-        });
-        let summary = |pool: &Json| {
-            format!(
-                "`pools` already had an element with the `name` {}",
-                pool["name"]
-            )
-        };
-        taken.map(summary).collect()
     }
 
     /// Whatever happens, a pool goes only if the plan has shown that, and keeps what Terraform does not manage.

@@ -205,8 +205,6 @@ impl Session<'_> {
             }
         };
         drop(sending);
-        // In a shared list, the update may have overwritten someone else's element, which gets a warning.
-        self.note_takeover(slot);
         self.confirm(slot, accepted).await?;
 
         self.slots[slot].state = decided.clone();

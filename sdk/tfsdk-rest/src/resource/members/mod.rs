@@ -35,7 +35,7 @@
 //! | Which elements does the plan show as replaced? | `plan` |
 //! | Which planned, prior and stored elements belong together, and what does each need? | `slots` |
 //! | What does the state say of an element that the server has already? | `first_state` |
-//! | Has someone else added an element since the plan? | `races` |
+//! | Does a new element have the key of someone else's? | `races` |
 //! | How does the write of a list begin and end? | `session` |
 //! | In which order are the elements written, and what if the list is full? | `schedule`, `order` |
 //! | Which steps add, update or remove one element? | `element` |

@@ -7,21 +7,19 @@
 //! | Remove `web` | `web`, id 1 | `web`, id 2 | The same error, unless the server may only have renewed the id |
 //!
 //! In a list that others share, their elements are hidden from that read as from a refresh. An addition with the key of
-//! one is therefore no race: the update overwrites it, and `note_takeover` records a warning.
+//! one is therefore no race, and planning again would not help. It takes the element over only if it overwrites nothing.
 //!
 //! A *slot* is one element that Terraform manages.
 
 use super::session::Session;
-use super::slots::{Need, Slot};
+use super::slots::{Need, Situation, Slot};
 use super::snapshot::Snapshot;
 use crate::convergence::unplanned::has_another_id;
-use crate::declaration::Equality;
-use crate::exchange::ledger::Takeover;
+use crate::declaration::{Attribute, Equality};
 use crate::failure::{Failure, Stop};
-use crate::resource::ownership::shared_collections;
 use crate::resource::preserve::before;
 use crate::value::changes::value_changed;
-use crate::value::member;
+use crate::value::{is_empty, member};
 use tfsdk::Value;
 
 impl Session<'_> {
@@ -49,32 +47,57 @@ impl Session<'_> {
         }
     }
 
-    /// Records, for a warning, the members that the update of `slot` has overwritten in someone else's element of a shared
-    /// list. A refresh hides such elements, so every plan shows an addition, and planning again would not help.
-    pub(crate) fn note_takeover(&self, slot: usize) {
-        let (list, element) = (self.list, &self.slots[slot].stored);
-        let prior = self.parent.exchange.concurrent_changes().prior().clone();
-        // A new parent has no elements of others, and a null element was just added by this write.
-        if prior.is_null() || element.is_null() {
-            return;
+    /// Fails if the plan adds an element to a shared list, in which someone else's has its key and other values.
+    pub(super) fn require_no_takeover(&self, situation: Situation) -> Result<(), Failure> {
+        let (list, exchange) = (self.list, self.parent.exchange);
+        if !situation.is_shared || exchange.concurrent_changes().is_adoption() {
+            return Ok(());
         }
-        let is_foreign =
-            shared_collections::is_shared(self.parent.resource.declaration, list.attribute)
-                && !Snapshot::of(list, &prior).has(list, element);
-        let Some(edit) = self.sent.get(&slot) else {
-            return;
+        let prior = Snapshot::of(list, self.parent.content.prior);
+        for (index, slot) in self.slots.iter().enumerate() {
+            let is_existing = matches!(slot.need, Need::Update | Need::Conflict);
+            if !is_existing || prior.has(list, &slot.state) {
+                continue;
+            }
+            let names = self.overwritten_members(index, situation);
+            if names.is_empty() {
+                continue;
+            }
+            let key = exchange.shown_key(member(&slot.state, list.key.name));
+            let text = format!(
+                "The plan shows a new element of `{}`, but the API already has one with the `{}` {key}. The provider has \
+                 not overwritten its `{}`.",
+                list.attribute.name,
+                list.key.name,
+                names.join("`, `")
+            );
+            let advice = "Choose another key. Or, to take that element over, first apply it with the values that it has \
+                          and without secrets, and then change it.";
+            let failure = Failure::of_attribute(list.attribute.name, text).or_advise(advice);
+            return Err(failure.stopping(Stop::ExistingElement));
+        }
+        Ok(())
+    }
+
+    /// The members for which the stored element of `slot` has, or may have, another value than the plan.
+    fn overwritten_members(&self, slot: usize, situation: Situation) -> Vec<String> {
+        let (planned, Slot { state, stored, .. }) = (self.decided_of(slot), &self.slots[slot]);
+        let is_overwritten = |attribute: &&Attribute| {
+            if !member(state, attribute.name).is_null() {
+                return !is_empty(member(state, attribute.name));
+            }
+            // No import can read a secret, so the first apply after it sends that.
+            let may_have_secret = !attribute.returned || !is_empty(member(stored, attribute.name));
+            may_have_secret && !situation.is_imported
         };
-        if is_foreign && !edit.members.is_empty() {
-            let key = self
-                .parent
-                .exchange
-                .shown_key(member(element, list.key.name));
-            self.parent.exchange.ledger().add_takeover(Takeover {
-                list: list.attribute.name,
-                key: format!("the `{}` {key}", list.key.name),
-                sent: Vec::from_iter(edit.members.iter().map(|member| member.name)),
-            });
-        }
+        let updated = self.list.updated_members(planned, state).into_iter();
+        let names = updated
+            .filter(is_overwritten)
+            .map(|attribute| attribute.name.to_owned());
+        let fixed = self
+            .list
+            .fixed_change(planned, state, situation.is_imported);
+        names.chain(fixed).collect()
     }
 
     /// Whether someone else has removed the element of `slot`, and added another with its key.

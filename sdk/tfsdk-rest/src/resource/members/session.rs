@@ -153,6 +153,7 @@ impl<'a> Session<'a> {
         if situation.origin == Origin::InState {
             // A *race* is an element that someone else has added since the plan, under the key of a slot.
             self.mark_races();
+            self.require_no_takeover(situation)?;
         } else if were_sent_with_parent {
             self.keep_secrets_from_create();
         }

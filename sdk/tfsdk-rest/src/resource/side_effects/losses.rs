@@ -5,7 +5,6 @@
 //! | --- | --- | --- |
 //! | An unmanaged property | `"note": "keep"` | `"note": ""` |
 //! | An element of others, in a collection under `own: listed` | `["ours", "theirs"]` | `["ours"]` |
-//! | An element of others that an addition has taken over | `{"name": "a", "size": 1}` | `{"name": "a", "size": 2}` |
 
 use super::AfterWrites;
 use super::reset::is_erased;
@@ -14,7 +13,6 @@ use crate::client::observe::Adaptation;
 use crate::convergence::losses::{Evidence, Losses};
 use crate::declaration::{Attribute, Kind, Resource};
 use crate::exchange::Exchange;
-use crate::exchange::ledger::Takeover;
 use crate::resource::members::adoption;
 use crate::resource::ownership::shared_collections;
 use crate::resource::preserve::{before, reads, unmanaged};
@@ -55,7 +53,6 @@ pub(super) async fn warn_of_losses(rpc: AfterWrites<'_>, diagnostics: &mut Diagn
     for path in &paths {
         warn_without_values(exchange.shown_text(path).as_str(), diagnostics);
     }
-    warn_of_takeovers(exchange, diagnostics);
 }
 
 /// The paths of the unmanaged properties that the baseline had, and `after` has lost.
@@ -193,20 +190,4 @@ fn plan_removes_collection(content: Content<'_>, address: &str, collection: &Att
     let planned = at(content.plan, parent);
     let is_parent_removed = planned.is_null() && !at(content.prior, parent).is_null();
     is_parent_removed || is_of_another_variant(collection, planned)
-}
-
-/// Warns of each planned new element whose key existed already, so that the provider has updated that element. The
-/// warning lists what was sent, and not what has changed, since reads may hide a secret or a part of an object.
-fn warn_of_takeovers(exchange: &Exchange<'_>, diagnostics: &mut Diagnostics) {
-    let takeovers = exchange.ledger().take_takeovers();
-    for Takeover { list, key, sent } in takeovers {
-        let sent = Vec::from_iter(sent.iter().map(|name| format!("`{list}.{name}`"))).join(", ");
-        diagnostics.warning(
-            format!("`{list}` already had an element with {key}"),
-            format!(
-                "The plan showed a new element, but the provider has updated the existing one. The request may have \
-                 overwritten its values for {sent}. Check whether anything else relies on the earlier values."
-            ),
-        );
-    }
 }
