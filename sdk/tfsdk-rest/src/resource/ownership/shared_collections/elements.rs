@@ -8,8 +8,8 @@
 //! | null | `[eve]` | null | `[eve]` |
 
 use crate::convergence::is_respelled;
-use crate::declaration::{Attribute, Kind};
-use crate::value::{collection, elements, identifying, is_empty};
+use crate::declaration::{Attribute, Equality, Kind};
+use crate::value::{collection, elements, identifying, is_empty, is_zero, member};
 use std::collections::{BTreeMap, BTreeSet};
 use tfsdk::Value;
 
@@ -91,6 +91,60 @@ pub(super) fn respelled_elements(
             .any(|owned_key| is_respelled(owned_key, &key(value)))
     });
     respelled
+}
+
+/// `stored` without the elements that `planned` lacks, and whose values the server has cleared since `before`. `None` if there
+/// are none.
+pub(super) fn without_cleared(
+    attribute: &Attribute,
+    [planned, before, stored]: [&Value; 3],
+) -> Option<Value> {
+    let kind = attribute.kind.element()?;
+    let is_cleared = |old: &Value, new: &Value| {
+        has_values(attribute, kind, old) && !has_values(attribute, kind, new)
+    };
+    let dropped = partition(attribute, &[planned], stored).foreign;
+    let cleared = match &dropped {
+        Value::Map(entries) => {
+            let mut entries = entries.clone();
+            entries.retain(|key, entry| is_cleared(member(before, key), entry));
+            Value::Map(entries)
+        }
+        // A scalar is nothing but its key.
+        _ if kind.members().is_empty() => return None,
+        list => {
+            let key = |element: &Value| identifying(attribute, kind, element);
+            let earlier: BTreeMap<Value, &Value> =
+                elements(before).iter().map(|old| (key(old), old)).collect();
+            let mut cleared = elements(list).to_vec();
+            cleared.retain(|new| {
+                earlier
+                    .get(&key(new))
+                    .is_some_and(|old| is_cleared(old, new))
+            });
+            Value::List(cleared)
+        }
+    };
+    let has_cleared = !is_empty(&cleared);
+    let remaining = has_cleared.then(|| partition(attribute, &[&cleared], stored).foreign)?;
+    Some(if planned.is_null() && is_empty(&remaining) {
+        Value::Null
+    } else {
+        remaining
+    })
+}
+
+/// Whether an element of `collection` has an argument beside its key that is neither zero nor the default.
+fn has_values(collection: &Attribute, kind: &Kind, element: &Value) -> bool {
+    let Kind::Object(members) = kind else {
+        return !is_zero(element);
+    };
+    let is_key = |name| matches!(collection.sameness(), Equality::KeyedBy(key) | Equality::MatchedBy(key) if key == name);
+    members.iter().any(|attribute| {
+        let value = member(element, attribute.name);
+        let is_unset = is_zero(value) || attribute.server_default().as_ref() == Some(value);
+        attribute.is_argument() && attribute.returned && !is_key(attribute.name) && !is_unset
+    })
 }
 
 /// `managed`, followed by `foreign`. Null stays null if there are no foreign elements.

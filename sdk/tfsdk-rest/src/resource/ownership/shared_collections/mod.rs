@@ -24,7 +24,7 @@ use crate::declaration::{Attribute, Resource};
 use crate::resource::{RestResource, members};
 use crate::value::{at, declared, nothing, put};
 use crate::wire::request::kept::is_subset;
-use elements::{joined, partition, respelled_elements};
+use elements::{joined, partition, respelled_elements, without_cleared};
 use tfsdk::Value;
 
 /// The shared collections with their dotted addresses.
@@ -110,6 +110,21 @@ pub(crate) fn remove_foreign(resource: &RestResource, owners: &[&Value], stored:
         let owned = Vec::from_iter(owners.iter().map(|object| at(object, address)));
         let (managed, _) = split(resource, (address, attribute), &owned, at(stored, address));
         put(stored, address, managed);
+    }
+}
+
+/// Removes from `stored`, the object after a write, the elements that `plan` drops and the server has
+/// cleared. Some servers list every element that they know, also without a value. `before` is the read before the write.
+pub(crate) fn remove_cleared(
+    declaration: &'static Resource,
+    [plan, before]: [&Value; 2],
+    stored: &mut Value,
+) {
+    for (address, attribute) in shared_collections(declaration) {
+        let versions = [plan, before, &*stored].map(|object| at(object, address));
+        if let Some(remaining) = without_cleared(attribute, versions) {
+            put(stored, address, remaining);
+        }
     }
 }
 

@@ -10,6 +10,7 @@ use crate::convergence::{
     Leniency, WriteValues, compare_read, compare_write, keep_secrets, removal,
 };
 use crate::resource::ownership::shared_collections;
+use crate::resource::preserve::before;
 use crate::resource::update::verify;
 use crate::resource::{identity, members, read};
 use crate::value::fill;
@@ -34,6 +35,8 @@ pub(super) fn observe(written: Written<'_>, mut stored: Value, leniency: Lenienc
         Some(_) => identity::keep_identity(declaration, &mut stored, written.known),
         None => fill(&mut stored, &wire::identity(declaration), written.known),
     }
+    let before = before::merged_reads(declaration, written.exchange, prior).object;
+    shared_collections::remove_cleared(declaration, [plan, &before], &mut stored);
     // A generated secret that the read omits comes from this RPC's responses, or else from the prior state. One inside
     // a list element or an object that the plan removes must not come back.
     for earlier in [written.known, prior] {
