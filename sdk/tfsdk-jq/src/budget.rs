@@ -92,10 +92,8 @@ pub(crate) fn isolated<T: Send + 'static>(
     let (sender, receiver) = mpsc::sync_channel(0);
     let thread = std::thread::Builder::new().stack_size(STACK);
     let started = thread.spawn(move || {
-        STEPS_LEFT.set(STEPS.for_input(input_bytes));
+        renew(input_bytes);
         ITEMS_LEFT.set(ITEMS.for_input(input_bytes));
-        TEXT_BYTES_LEFT.set(TEXT_BYTES.for_input(input_bytes));
-        LOOKS_LEFT.set(LOOKS.for_input(input_bytes));
         DEADLINE.set(Instant::now().checked_add(time));
         STACK_START.set(stack_position());
         let outcome = catch_unwind(AssertUnwindSafe(work)).map_err(|payload| {
@@ -114,6 +112,17 @@ pub(crate) fn isolated<T: Send + 'static>(
     // Dropping the handle would detach the thread, and glibc may then read its stack after the thread has freed that.
     let _ = thread.join();
     outcome.map_err(str::to_owned)
+}
+
+/// Begins a run on this thread. The items that exist and the deadline are those of the thread.
+pub(crate) fn renew(input_bytes: usize) {
+    STEPS_LEFT.set(STEPS.for_input(input_bytes));
+    TEXT_BYTES_LEFT.set(TEXT_BYTES.for_input(input_bytes));
+    LOOKS_LEFT.set(LOOKS.for_input(input_bytes));
+    PATH_STEPS_LEFT.set(ENDLESS_PATH_STEPS);
+    HAS_FOUND_COLLECTION.set(false);
+    HAS_ORDERED_NULL.set(false);
+    HAS_ITERATED_NULL.set(false);
 }
 
 fn stack_position() -> usize {

@@ -4,7 +4,7 @@
 //! condition that fails only after it has put null in order, or stumbled over it, is undecided.
 
 use crate::value::Val;
-use crate::{Program, budget, json};
+use crate::{INVALID, Program, budget, json};
 use std::sync::Arc;
 
 /// The outcome of a condition.
@@ -30,29 +30,46 @@ impl Verdict {
 impl Program {
     /// Judges `input`. It and `plan`, the value of `$plan`, are JSON texts.
     pub fn judge(self: &Arc<Self>, input: String, plan: String) -> Verdict {
-        let program = Arc::clone(self);
-        let verdict = budget::isolated(input.len() + plan.len(), move || {
-            let variables = [plan, "null".to_owned(), "null".to_owned()];
-            match program.evaluate(&input, &variables) {
-                Ok(output) => match output.json.as_str() {
-                    "true" => Verdict::Holds,
-                    "false" if !budget::has_ordered_null() => Verdict::Broken,
-                    "false" | "null" => Verdict::Undecided,
-                    _ => Verdict::NoBoolean,
-                },
-                Err(_) if program.reads_null(&input, &variables[0]) => Verdict::Undecided,
-                Err(why) => Verdict::Failed(why),
-            }
-        });
-        verdict.unwrap_or_else(Verdict::Failed)
+        let mut verdicts = self.judge_each(vec![input], plan);
+        verdicts.pop().unwrap_or(Verdict::Undecided)
     }
 
-    fn reads_null(&self, input: &str, plan: &str) -> bool {
-        let is_null_in = |text: &str, paths: &[Vec<String>]| {
-            json::parse(text).is_some_and(|value| paths.iter().any(|path| has_null(&value, path)))
-        };
-        is_null_in(input, &self.reads.input) || is_null_in(plan, &self.reads.plan)
+    /// Judges each of `inputs`, and parses `plan` only once. If one run exhausts its budget, all fail.
+    pub fn judge_each(self: &Arc<Self>, inputs: Vec<String>, plan: String) -> Vec<Verdict> {
+        let (program, count) = (Arc::clone(self), inputs.len());
+        let bytes = plan.len() + inputs.iter().map(String::len).sum::<usize>();
+        let verdicts = budget::isolated(bytes, move || {
+            let parsed = json::parse(&plan).ok_or(INVALID)?;
+            let plan_has_null = has_null_at(&parsed, &program.reads.plan);
+            let verdicts = inputs.iter().map(|input| {
+                budget::renew(input.len() + plan.len());
+                program.verdict(input, parsed.clone(), plan_has_null)
+            });
+            Ok::<Vec<Verdict>, String>(verdicts.collect())
+        });
+        verdicts
+            .flatten()
+            .unwrap_or_else(|why| vec![Verdict::Failed(why); count])
     }
+
+    fn verdict(&self, input: &str, plan: Val, plan_has_null: bool) -> Verdict {
+        let input_has_null =
+            || json::parse(input).is_some_and(|input| has_null_at(&input, &self.reads.input));
+        match self.evaluate(input, vec![plan, Val::Null, Val::Null]) {
+            Ok(output) => match output.json.as_str() {
+                "true" => Verdict::Holds,
+                "false" if !budget::has_ordered_null() => Verdict::Broken,
+                "false" | "null" => Verdict::Undecided,
+                _ => Verdict::NoBoolean,
+            },
+            Err(_) if plan_has_null || input_has_null() => Verdict::Undecided,
+            Err(why) => Verdict::Failed(why),
+        }
+    }
+}
+
+fn has_null_at(value: &Val, paths: &[Vec<String>]) -> bool {
+    paths.iter().any(|path| has_null(value, path))
 }
 
 /// Whether there is a null on the way along `path`, or anywhere below its end.

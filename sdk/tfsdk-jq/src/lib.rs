@@ -44,6 +44,8 @@ use value::Val;
 /// The variables of every expression, in the order in which [`Program::run`] takes their values.
 pub const VARIABLES: [&str; 3] = ["$plan", "$prior", "$current"];
 
+const INVALID: &str = "its input is not valid JSON";
+
 /// A compiled expression.
 pub struct Program {
     source: String,
@@ -90,7 +92,7 @@ impl Program {
         self.outline.variables.contains(variable)
     }
 
-    /// The parts of the input and of `$plan` that a run may read.
+    /// The parts of the input and of the variables that a run may read.
     pub fn reads(&self) -> &Reads {
         &self.reads
     }
@@ -107,16 +109,16 @@ impl Program {
     pub fn run(self: &Arc<Self>, input: String, variables: [String; 3]) -> Result<Output, String> {
         let program = Arc::clone(self);
         let bytes = input.len() + variables.iter().map(String::len).sum::<usize>();
-        budget::isolated(bytes, move || program.evaluate(&input, &variables))?
+        budget::isolated(bytes, move || {
+            let variables: Option<_> = variables.iter().map(|text| json::parse(text)).collect();
+            program.evaluate(&input, variables.ok_or(INVALID)?)
+        })?
     }
 
-    fn evaluate(&self, input: &str, variables: &[String; 3]) -> Result<Output, String> {
-        const INVALID: &str = "its input is not valid JSON";
+    fn evaluate(&self, input: &str, variables: Vec<Val>) -> Result<Output, String> {
         if !self.outline.may_build_endless_path() {
             budget::lift_path_limit();
         }
-        let variables = variables.iter().map(|text| json::parse(text));
-        let variables = variables.collect::<Option<Vec<_>>>().ok_or(INVALID)?;
         let input = json::parse_input(input).ok_or(INVALID)?;
         input.note_if_input_array();
 

@@ -1,4 +1,4 @@
-//! Finds the parts of its input and of `$plan` that an expression may read, without running it.
+//! Finds the parts of its input and of its variables that an expression may read, without running it.
 //!
 //! | Expression | Input | `$plan` |
 //! | --- | --- | --- |
@@ -6,6 +6,7 @@
 //! | `.ports \| all(.to < $plan.most)` | `ports` | `most` |
 //! | `keys \| length < 3` | All of it | |
 
+use crate::VARIABLES;
 use jaq_core::load::lex::StrPart;
 use jaq_core::load::parse::{BinaryOp, Term};
 use jaq_core::path::{Part, Path};
@@ -15,6 +16,8 @@ use jaq_core::path::{Part, Path};
 pub struct Reads {
     pub input: Vec<Vec<String>>,
     pub plan: Vec<Vec<String>>,
+    prior: Vec<Vec<String>>,
+    current: Vec<Vec<String>>,
 }
 
 /// What `.` is in a term.
@@ -30,9 +33,34 @@ impl Reads {
         let mut reads = Self::default();
         match jaq_core::load::parse(source, |parser| parser.term()) {
             Some(term) => reads.term(&term, Dot::Input),
-            None => (reads.input, reads.plan) = (vec![Vec::new()], vec![Vec::new()]),
+            None => reads.input.push(Vec::new()),
+        }
+        // The walk skips some places, such as the keys of a pattern.
+        for variable in VARIABLES {
+            if source.matches(variable).count() > reads.of_variable(variable).len() {
+                reads.add_to_variable(variable, Vec::new());
+            }
         }
         reads
+    }
+
+    /// The paths in one of the [`VARIABLES`].
+    pub fn of_variable(&self, variable: &str) -> &[Vec<String>] {
+        match variable {
+            "$plan" => &self.plan,
+            "$prior" => &self.prior,
+            "$current" => &self.current,
+            _ => &[],
+        }
+    }
+
+    fn add_to_variable(&mut self, variable: &str, path: Vec<String>) {
+        match variable {
+            "$plan" => self.plan.push(path),
+            "$prior" => self.prior.push(path),
+            "$current" => self.current.push(path),
+            _ => {}
+        }
     }
 
     fn add(&mut self, dot: Dot, path: Vec<String>) {
@@ -50,8 +78,8 @@ impl Reads {
     fn term(&mut self, term: &Term<&str>, dot: Dot) {
         match term {
             Term::Id | Term::Recurse => self.add(dot, Vec::new()),
-            Term::Var("$plan") => self.plan.push(Vec::new()),
-            Term::Num(_) | Term::Var(_) | Term::Break(_) | Term::Arr(None) => {}
+            Term::Var(variable) => self.add_to_variable(variable, Vec::new()),
+            Term::Num(_) | Term::Break(_) | Term::Arr(None) => {}
             Term::Arr(Some(inner)) | Term::Neg(inner) | Term::Label(_, inner) => {
                 self.term(inner, dot);
             }
@@ -127,7 +155,7 @@ impl Reads {
         let names = Vec::from_iter(path.0.iter().map_while(|(part, _)| member_name(part)));
         match head {
             Term::Id => self.add(dot, names),
-            Term::Var("$plan") => self.plan.push(names),
+            Term::Var(variable) => self.add_to_variable(variable, names),
             other => self.term(other, dot),
         }
         for (part, _) in &path.0 {

@@ -1,4 +1,4 @@
-//! A write keeps the parts of a value that its `from` hides, or names those that it has lost.
+//! A write keeps the parts of a value that its `from` hides, or stops before the request.
 
 use super::api::{Api, Store, api, content, document};
 use super::unconverted::mapping;
@@ -53,6 +53,24 @@ async fn check(schema: Json, [to, from]: [&str; 2], values: Json) {
     }
 }
 
+/// The update to `values[2]` is not sent.
+async fn check_stop(schema: Json, [to, from]: [&str; 2], values: Json) {
+    for mapping in at_each_level(to, from) {
+        for method in ["put", "patch"] {
+            let document = document(method, json!({"it": schema}));
+            let mut api = api(&document, &mapping, Store::respond).await;
+            api.apply(&json!({"name": "a", "it": values[0]})).await;
+            api.set("it", values[1].clone());
+            api.converges(&json!({"name": "b", "it": values[0]})).await;
+            assert_eq!(api.first()["it"], values[1], "{method} {mapping}");
+            api.server.take_writes();
+            let error = api.fails(&json!({"name": "b", "it": values[2]})).await;
+            assert!(error.contains("it would lose a part of `it`"), "{error}");
+            assert!(api.server.take_writes().is_empty(), "{method} {mapping}");
+        }
+    }
+}
+
 #[tokio::test]
 async fn an_unchanged_number_is_not_rounded() {
     check(
@@ -75,17 +93,15 @@ async fn an_edited_list_keeps_its_other_elements() {
 }
 
 #[tokio::test]
-async fn a_joined_list_keeps_its_other_items() {
+async fn a_joined_list_that_would_be_rounded_stops() {
     let expressions = [
         r#"map(. * 60 | tostring) | join(",")"#,
         r#"split(",") | map(tonumber / 60 | floor)"#,
     ];
-    check(
-        list_of("integer"),
-        expressions,
-        json!([[1, 2], "90,130", [1, 3], "90,180"]),
-    )
-    .await;
+    let values = json!([[1, 2], "90,130", [1, 3]]);
+    check_stop(list_of("integer"), expressions, values).await;
+    let values = json!([[1, 2], "60,120", [1, 3], "60,180"]);
+    check(list_of("integer"), expressions, values).await;
 }
 
 #[tokio::test]
@@ -112,19 +128,39 @@ async fn a_filtered_element_stays() {
 }
 
 #[tokio::test]
-async fn a_document_in_a_string_keeps_its_other_members() {
-    let values = json!([
-        "h",
-        r#"{"host":"h","port":1}"#,
-        "i",
-        r#"{"host":"i","port":1}"#
-    ]);
-    check(
-        json!({"type": "string"}),
-        ["{host: .} | tojson", "fromjson | .host"],
-        values,
-    )
-    .await;
+async fn a_document_in_a_string_that_would_lose_a_member_stops() {
+    let values = json!(["h", r#"{"host":"h","port":1}"#, "i"]);
+    let expressions = ["{host: .} | tojson", "fromjson | .host"];
+    check_stop(json!({"type": "string"}), expressions, values).await;
+}
+
+#[tokio::test]
+async fn the_elements_behind_a_single_value_stop_its_change() {
+    let values = json!(["a", ["a", "b"], "c"]);
+    check_stop(json!({"type": "string"}), ["[.]", ".[0]"], values).await;
+}
+
+#[tokio::test]
+async fn an_edited_object_keeps_its_hidden_property_only_by_a_declared_key() {
+    let text = json!({"type": "string"});
+    let rules = |required: Json| {
+        let rule = json!({"type": "object", "required": required, "properties": {"name": text, "port": text}});
+        json!({"type": "array", "items": rule})
+    };
+    let rule = |port| json!([{"name": "a", "port": port}]);
+    let locked = |port| json!([{"name": "a", "port": port, "locked": true}]);
+    let values = json!([rule("1"), locked("1"), rule("2"), locked("2")]);
+    for from in ["map({name, port})", "map(del(.locked))"] {
+        check(rules(json!(["name"])), [".", from], values.clone()).await;
+        check_stop(rules(json!([])), [".", from], values.clone()).await;
+    }
+}
+
+#[tokio::test]
+async fn a_from_with_variables_hides_what_it_hides_with_any_of_them() {
+    let from = r#"(. - ["x"]) as $shown | if ($plan.it // [] | sort) == ($shown | sort) then $plan.it else $shown end"#;
+    let values = json!([["a"], ["x", "a"], ["b"], ["x", "b"]]);
+    check(list_of("string"), [".", from], values).await;
 }
 
 #[tokio::test]
@@ -157,27 +193,63 @@ async fn a_refused_property_is_left_out_only_if_the_server_names_it() {
                     "{mapping}"
                 );
             } else {
-                let warning = result.unwrap();
-                assert!(warning.contains("`it/a/locked`"), "{mapping}: {warning}");
+                assert_eq!(result.unwrap(), "", "{mapping}");
+                assert_eq!(api.first()["it"][0]["value"], "2", "{mapping}");
             }
         }
     }
 }
 
 #[tokio::test]
-async fn what_an_expression_keeps_out_of_a_body_is_named_if_it_is_lost() {
-    for (keys, lost) in [
-        (r#"attributes: {it: {from: {jq: '. - ["x"]'}}}"#, "`it/1`"),
-        ("to: {jq: '{name, it}'}", "`zone`"),
-        ("from: {jq: '{id, name, it}'}", "`zone`"),
+async fn a_from_without_a_to_loses_nothing() {
+    for (keys, it) in [
+        (
+            r#"attributes: {it: {from: {jq: '. - ["x"]'}}}"#,
+            json!(["b", "x"]),
+        ),
+        (r#"from: {jq: '.it -= ["x"]'}"#, json!(["b", "x"])),
+        ("from: {jq: '{id, name, it}'}", json!(["b"])),
     ] {
         let document = document("put", json!({"it": list_of("string")}));
         let mut api = api(&document, &mapping(keys), Store::respond).await;
         api.converges(&json!({"name": "a", "it": ["a"]})).await;
         api.set("it", json!(["a", "x"]));
         api.set("zone", json!("north"));
-        let warning = api.apply(&json!({"name": "a", "it": ["b"]})).await;
-        assert!(warning.contains(lost), "{keys}: {warning}");
+        api.converges(&json!({"name": "a", "it": ["b"]})).await;
+        let wanted = json!({"id": "w1", "name": "a", "it": it, "zone": "north"});
+        assert_eq!(api.first(), wanted, "{keys}");
+    }
+}
+
+#[tokio::test]
+async fn what_a_to_keeps_out_of_a_body_is_named_if_it_is_lost() {
+    let document = document("put", json!({}));
+    let mut api = api(&document, &mapping("to: {jq: '{name}'}"), Store::respond).await;
+    api.converges(&json!({"name": "a"})).await;
+    api.set("zone", json!("north"));
+    let (Ok(report) | Err(report)) = api.try_apply(&json!({"name": "b"})).await;
+    assert!(report.contains("`zone`"), "{report}");
+}
+
+#[tokio::test]
+async fn a_json_patch_keeps_a_hidden_element_or_stops() {
+    let [of_attribute, ..] = at_each_level(".", r#". - ["x"]"#);
+    for mapping in [of_attribute, mapping(r#"from: {jq: '.it -= ["x"]'}"#)] {
+        let mapping = mapping.replace("widget: {", "widget: {update: {body: json_patch}, ");
+        let document = document("patch", json!({"it": list_of("string")}));
+        let mut api = api(&document, &mapping, |store, line, body| {
+            if !line.starts_with("PATCH") {
+                return store.respond(line, body);
+            }
+            let widget = store.widgets.get_mut("w1").unwrap();
+            crate::sweep::patch::commands(widget, body).expect("the commands apply");
+            (200, widget.clone())
+        })
+        .await;
+        assert_eq!(edit(&mut api, &json!([["a"], ["a", "x"], ["b"]])).await, "");
+        let error = api.fails(&json!({"name": "b"})).await;
+        assert!(error.contains("it would lose a part of `it`"), "{error}");
+        assert_eq!(api.first()["it"], json!(["b", "x"]), "{mapping}");
     }
 }
 
@@ -199,30 +271,29 @@ async fn an_object_from_a_converted_list_is_not_rounded() {
 }
 
 #[tokio::test]
-async fn a_number_behind_a_map_of_strings_stays_a_number() {
+async fn a_number_behind_a_map_of_strings_does_not_become_a_string() {
     let [mapping, ..] = at_each_level("tojson", "fromjson");
     let document = document("put", json!({"it": map_of("string")}));
     let mut api = api(&document, &mapping, Store::respond).await;
-    let values =
-        json!([{"host": "h", "port": "5"}, r#"{"host":"h","port":5}"#, {"host": "i", "port": "5"}]);
-    assert_eq!(edit(&mut api, &values).await, "");
-    assert_eq!(api.first()["it"], r#"{"host":"i","port":5}"#);
+    let config = |host| json!({"name": "a", "it": {"host": host, "port": "5"}});
+    api.converges(&config("h")).await;
+    api.set("it", json!(r#"{"host":"h","port":5}"#));
+    api.fails(&config("i")).await;
+    assert_eq!(api.first()["it"], r#"{"host":"h","port":5}"#);
 }
 
 #[tokio::test]
-async fn the_hidden_element_of_a_removed_list_stays_or_is_named() {
-    let [of_attribute, mapping, _] = at_each_level(".", r#"(. // []) - ["x"]"#);
-    for method in ["put", "patch"] {
-        let document = document(method, json!({"it": list_of("string")}));
-        let mut api = api(&document, &of_attribute, Store::respond).await;
-        assert_eq!(edit(&mut api, &json!([["a"], ["a", "x"], null])).await, "");
-        api.converges(&json!({"name": "c"})).await;
-        assert_eq!(api.first()["it"], json!(["x"]), "{method}");
+async fn the_hidden_element_of_a_removed_list_stays() {
+    let [of_attribute, of_resource, _] = at_each_level(".", r#"(. // []) - ["x"]"#);
+    for mapping in [of_attribute, of_resource] {
+        for method in ["put", "patch"] {
+            let document = document(method, json!({"it": list_of("string")}));
+            let mut api = api(&document, &mapping, Store::respond).await;
+            assert_eq!(edit(&mut api, &json!([["a"], ["a", "x"], null])).await, "");
+            api.converges(&json!({"name": "c"})).await;
+            assert_eq!(api.first()["it"], json!(["x"]), "{method} {mapping}");
+        }
     }
-    let document = document("put", json!({"it": list_of("string")}));
-    let mut api = api(&document, &mapping, Store::respond).await;
-    let warning = edit(&mut api, &json!([["a"], ["a", "x"], null])).await;
-    assert!(warning.contains("`it/1`"), "{warning}");
 }
 
 fn grant(role: &str, user: &str) -> Json {
@@ -246,27 +317,23 @@ async fn the_conversion_shows_which_property_is_the_key_of_a_pair() {
 }
 
 #[tokio::test]
-async fn the_loss_in_an_element_that_may_be_the_same_is_named() {
-    let [mapping, ..] = at_each_level(
+async fn a_replaced_string_takes_its_hidden_property_along() {
+    let expressions = [
         r#"map(split("/") | {role: .[0], user: .[1]})"#,
         r#"map(.role + "/" + .user)"#,
-    );
-    let document = document("patch", json!({"it": list_of("string")}));
-    for (planned, is_named) in [("write/ann", true), ("write/bob", false)] {
-        let mut api = api(&document, &mapping, Store::respond).await;
-        let values = json!([["read/ann"], [{"role": "read", "user": "ann", "days": 7}], [planned]]);
-        let warning = edit(&mut api, &values).await;
-        assert_eq!(warning.contains("`it/0/days`"), is_named, "{warning}");
-    }
+    ];
+    let stored = json!([{"role": "read", "user": "ann", "days": 7}]);
+    let values = json!([["read/ann"], stored, ["read/bob"], [grant("read", "bob")]]);
+    check(list_of("string"), expressions, values).await;
 }
 
 #[tokio::test]
-async fn the_conversion_shows_the_separator_of_a_filtered_list() {
+async fn a_filtered_item_of_a_string_stops_the_update_and_a_unit_does_not() {
     for sign in [" ", "|"] {
         let to = format!(r#"join("{sign}")"#);
         let from = format!(r#"split("{sign}") - ["x"]"#);
-        let values = json!([["a"], format!("a{sign}x"), ["b"], format!("b{sign}x")]);
-        check(list_of("string"), [to.as_str(), from.as_str()], values).await;
+        let values = json!([["a"], format!("a{sign}x"), ["b"]]);
+        check_stop(list_of("string"), [to.as_str(), from.as_str()], values).await;
     }
     let values = json!(["10", "10 MB", "20", "20"]);
     check(

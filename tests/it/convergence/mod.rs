@@ -35,6 +35,7 @@ mod nested_members;
 mod new_references;
 mod nulls;
 mod observed;
+mod ordinary_expressions;
 mod origins;
 mod others;
 mod page_or_array;

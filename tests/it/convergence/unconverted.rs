@@ -40,6 +40,9 @@ async fn an_unconfigured_value_stays_also_after_a_race() {
     for (body, conversion) in STYLES {
         let mut api = timers(body, conversion, "").await;
         api.converges(&json!({"name": "a"})).await;
+        // A configured value shows in which form reads have it.
+        api.converges(&json!({"name": "a", "ttl": 5})).await;
+        api.converges(&json!({"name": "a"})).await;
         api.converges(&json!({"name": "b"})).await;
         assert_eq!(api.first()["ttl"], 90, "{body} {conversion}");
         let plan = api.plan(&json!({"name": "c"})).await;
@@ -50,6 +53,37 @@ async fn an_unconfigured_value_stays_also_after_a_race() {
             .unwrap();
         assert_eq!(api.first()["ttl"], 200, "{body} {conversion}");
     }
+}
+
+/// One server returns the seconds that it takes, and the other minutes. Their reads look alike.
+#[tokio::test]
+async fn a_value_in_an_unknown_form_is_omitted_as_a_default_and_else_stops_the_update() {
+    for (body, unit) in [("full", 1), ("full", 60), ("echo", 1), ("echo", 60)] {
+        let keys = format!("update: {{body: {body}}}, attributes: {{ttl: {ONE_WAY}}}");
+        let document = document("put", json!({"ttl": {"type": "integer"}}));
+        let mut api = api(&document, &mapping(&keys), move |store, line, body| {
+            store.editing(line, body, |widget| {
+                widget["ttl"] = json!(widget["ttl"].as_u64().unwrap_or(7200) / unit);
+            })
+        })
+        .await;
+        api.converges(&json!({"name": "a"})).await;
+        api.converges(&json!({"name": "b"})).await;
+        assert_eq!(api.first()["ttl"], 7200 / unit, "{body}");
+        api.set("ttl", json!(30));
+        let error = api.fails(&json!({"name": "c"})).await;
+        assert!(error.contains("it may change `ttl`"), "{error}");
+        assert_eq!(api.first(), json!({"id": "w1", "name": "b", "ttl": 30}));
+    }
+}
+
+#[tokio::test]
+async fn the_from_of_the_resource_may_undo_the_to_of_an_attribute() {
+    let from = "from: {jq: '.ttl |= (. / 60 | floor)'}";
+    let mut api = timers("full", ONE_WAY, from).await;
+    api.converges(&json!({"name": "a"})).await;
+    api.converges(&json!({"name": "b"})).await;
+    assert_eq!(api.first()["ttl"], 90);
 }
 
 #[tokio::test]
@@ -162,11 +196,12 @@ async fn an_element_resource_keeps_its_values() {
         api.set("rules", json!([{"name": "x", "ttl": 90}]));
         api.core.import("acme_rule.r", "w1/x").await.unwrap();
         let config = json!({"widget_id": "w1", "name": "x", "note": "new"});
-        api.core.apply("acme_rule.r", config).await.unwrap();
-        assert_eq!(
-            api.first()["rules"],
-            json!([{"name": "x", "ttl": 90, "note": "new"}])
-        );
+        let result = api.core.apply("acme_rule.r", config).await;
+        // After an import, only a `from` says in which form the server has `ttl`.
+        assert_eq!(result.is_ok(), conversion == ROUNDING);
+        let rule = &api.first()["rules"][0];
+        assert_eq!(rule["ttl"], 90);
+        assert_eq!(rule["note"] == "new", conversion == ROUNDING);
     }
 }
 

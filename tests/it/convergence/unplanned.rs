@@ -92,7 +92,7 @@ async fn the_stop_names_their_changes_without_values() {
 }
 
 #[tokio::test]
-async fn a_change_that_a_conversion_hides_is_named() {
+async fn a_change_by_the_server_that_a_conversion_hides_is_no_difference() {
     let mapping =
         mapping("{attributes: {delay: {to: {jq: '. * 60'}, from: {jq: '. / 60 | floor'}}}}");
     let document = document("put", json!({"delay": {"type": "integer"}}));
@@ -102,11 +102,8 @@ async fn a_change_that_a_conversion_hides_is_named() {
     .await;
     api.converges(&json!({"name": "a", "delay": 1})).await;
     api.set("delay", json!(90));
-    let warning = api.apply(&json!({"name": "b", "delay": 1})).await;
-    assert!(
-        warning.contains("`delay`, the API returned another value"),
-        "{warning}"
-    );
+    api.converges(&json!({"name": "b", "delay": 1})).await;
+    assert!(api.server.take_writes().last().unwrap().contains("90"));
 }
 
 #[tokio::test]
@@ -177,7 +174,7 @@ async fn an_element_is_compared_too() {
     // The conversion hides this change from every plan.
     api.set("rules", json!([rule("old", "ALLOW")]));
     let warning = text_of(&api.core.apply_plan(&plan, config("new")).await.unwrap());
-    assert!(warning.contains("`action`"), "{warning}");
+    assert_eq!(warning, "");
 }
 
 #[tokio::test]
@@ -243,7 +240,7 @@ async fn their_part_of_a_removed_value_or_an_edited_document_stops_the_update() 
 }
 
 #[tokio::test]
-async fn a_raw_object_behind_a_converted_number_is_compared() {
+async fn a_raw_object_behind_a_converted_number_goes_back_as_it_was_read() {
     let mapping = mapping(
         "{to: {jq: '.quota |= {bytes: (. * 1024)}'}, from: {jq: '.quota |= (.bytes / 1024 | floor)'}}",
     );
@@ -256,8 +253,8 @@ async fn a_raw_object_behind_a_converted_number_is_compared() {
     .await;
     api.converges(&json!({"name": "a", "quota": 1})).await;
     api.set("quota", json!({"bytes": 2000}));
-    let warning = api.apply(&json!({"name": "b", "quota": 1})).await;
-    assert!(warning.contains("For `quota`"), "{warning}");
+    api.converges(&json!({"name": "b", "quota": 1})).await;
+    assert!(api.server.take_writes().last().unwrap().contains("2000"));
 }
 
 #[tokio::test]

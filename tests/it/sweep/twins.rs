@@ -169,7 +169,9 @@ async fn start(shape: Shape, stops: Arc<StopLog>) -> Api {
         move |store: &mut Store, line: &str, body: &Json| shape.respond(store, line, body);
     let server = FakeApi::scripted_with(Store::default(), respond);
     let declaration = declare(Path::new(""), &shape.document(), &shape.mapping());
-    let core = stops.start(RestProvider::new(declaration), &server.url).await;
+    let core = stops
+        .start(RestProvider::new(declaration), &server.url)
+        .await;
     Api { core, server }
 }
 

@@ -51,11 +51,6 @@ impl Exchange<'_> {
         self
     }
 
-    /// The last object that such an exchange has decoded.
-    pub(crate) fn last_captured(&self) -> Option<Captured> {
-        Some(self.capture.as_ref()?.lock().captured.clone())
-    }
-
     /// The result of the read through this copy.
     pub(crate) fn into_captured(self) -> Captured {
         let take = |capture: Shared<Capture>| std::mem::take(&mut capture.lock().captured);

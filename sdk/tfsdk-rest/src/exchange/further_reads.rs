@@ -103,7 +103,10 @@ fn transform_whole(
     parts: &[Json],
     object: &mut Decoded,
 ) -> Result<Outcome, Failure> {
-    let Some((transforms, main)) = exchange.transforms.zip(exchange.captured_original()) else {
+    let Some((transforms, main)) = exchange
+        .transforms_of_reads()
+        .zip(exchange.captured_original())
+    else {
         return Ok(Outcome::Exists);
     };
     let mut whole = main.clone();

@@ -1,17 +1,17 @@
 //! The gate that every body passes before it is sent, also that of an element. It supplies the values that go back
-//! unconverted, drops masks, hides the converted forms of secrets, and tells the ledger which secrets the body has.
+//! unconverted, stops a conversion that would lose one, drops masks, hides the converted forms of secrets, and tells the ledger which secrets the body has.
 
 use super::Exchange;
-use crate::declaration::{Body, Operation};
+use crate::declaration::{Body, Method, Operation};
 use crate::failure::Failure;
 use crate::hooks::{Draft, Evidence, Probe, Read, Transforms};
 use crate::value::secrets::mask;
 use crate::value::{elements, embedded};
 use crate::wire::request::{
     Content, Decision, MaskFilter, Others, Payload, Request, RewrittenSecrets, View, element_body,
-    object_body,
+    kind, object_body,
 };
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use tfsdk::Value;
 use tfsdk::value::json::Json;
 use tfsdk_conventions::placeholder::{self, ElementEdit};
@@ -32,7 +32,10 @@ impl Exchange<'_> {
             ..draft
         };
         let request = self.build_masked(draft)?;
-        self.note_body(draft.operation, decision, &evidence, &Payload::of(&request));
+        let payload = Payload::of(&request);
+        self.require_no_loss(draft.operation, decision, &evidence, &payload)?;
+        self.require_no_hidden_removal(draft.operation, decision, draft.current)?;
+        self.note_body(draft.operation, decision, &evidence, &payload);
         let mut rewritten = RewrittenSecrets::default();
         if let Some(transforms) = self.rewriting(draft.operation) {
             let probe = Probe {
@@ -40,7 +43,7 @@ impl Exchange<'_> {
                 decision: Some(decision),
                 build: &|decision, transforms| draft.payload(decision, transforms),
             };
-            rewritten = probe.rewritten(draft.operation, &Payload::of(&request));
+            rewritten = probe.rewritten(draft.operation, &payload);
         }
         self.ledger().expect_secrets(rewritten);
         Ok(request)
@@ -112,7 +115,11 @@ impl Exchange<'_> {
         decision: &Decision,
         current: Option<&Json>,
     ) -> Result<Json, Failure> {
-        let evidence = self.read_so_far(operation, decision, current)?;
+        let evidence = Evidence {
+            view: Some(View::Whole),
+            is_full: true,
+            ..self.read_so_far(operation, decision, current)?
+        };
         let writable = current.map(|json| self.writable(json)).transpose()?;
         let build = |decision: &Decision, transforms: Option<Transforms<'_>>| {
             let mut json = element_body(decision, writable.as_ref())?;
@@ -123,7 +130,9 @@ impl Exchange<'_> {
             Ok::<_, Failure>(json)
         };
         let json = build(decision, self.transforms)?;
-        self.note_body(operation, decision, &evidence, &Payload::of_json(&json));
+        let payload = Payload::of_json(&json);
+        self.require_no_loss(operation, decision, &evidence, &payload)?;
+        self.note_body(operation, decision, &evidence, &payload);
         if let Some(transforms) = self.transforms {
             let probe = Probe {
                 transforms,
@@ -136,7 +145,7 @@ impl Exchange<'_> {
                 },
             };
             self.mask_texts(&probe.converted_forms());
-            let rewritten = probe.rewritten(operation, &Payload::of_json(&json));
+            let rewritten = probe.rewritten(operation, &payload);
             self.ledger().expect_secrets(rewritten);
         }
         Ok(json)
@@ -177,7 +186,7 @@ impl Exchange<'_> {
     }
 
     /// The values and the masks that the reads before this write have shown.
-    fn read_so_far(
+    pub(super) fn read_so_far(
         &self,
         operation: &Operation,
         decision: &Decision,
@@ -188,12 +197,15 @@ impl Exchange<'_> {
         for object in &objects {
             shown.extend([object.raw(), &object.captured.json]);
             if let Some(transforms) = self.transforms.filter(|all| all.converts_attributes()) {
-                let mut raw = transforms.reshaped(object.raw().clone())?;
+                let mut raw = transforms.before_update().reshaped(object.raw().clone())?;
                 for (place, value) in &object.captured.original_parts {
                     raw.insert(place, value.clone());
                 }
-                let converted = object.captured.json.clone();
-                reads.push(Read { raw, converted });
+                reads.push(Read {
+                    raw,
+                    converted: object.captured.json.clone(),
+                    original: object.raw().clone(),
+                });
             }
         }
         let template = match operation.body {
@@ -209,16 +221,42 @@ impl Exchange<'_> {
         };
         let masks = MaskFilter::new(decision, &shown, states);
         let is_change = |address: &str| address.ends_with(".added") || is_removed_member(address);
+        let (read_as_sent, defaults) = self.known_forms();
         let pre_read = self.pre_read();
         Ok(Evidence {
             reads,
             original: self.transforms.and_then(|_| pre_read.original()),
             masks,
             is_incremental: placeholder::in_template(template).any(is_change),
+            view: Some(View::of(operation)),
+            is_full: self.is_main(operation) && matches!(kind(operation), Body::Full | Body::Echo),
+            read_as_sent,
+            defaults,
             refused: pre_read.sent_back.refused.clone(),
             must_convert: pre_read.sent_back.must_convert.clone(),
             ..Evidence::default()
         })
+    }
+
+    /// What earlier RPCs have learned for a `to` without a `from`.
+    fn known_forms(&self) -> (BTreeSet<String>, BTreeMap<String, Json>) {
+        let converts = self.transforms.is_some_and(Transforms::converts_attributes);
+        let Some((binding, private)) = self.object.as_ref().filter(|_| converts) else {
+            return Default::default();
+        };
+        let record = private.get();
+        // The first values of an imported object or of a singleton need not be the result of omitting them.
+        let is_posted = binding
+            .create
+            .iter()
+            .any(|create| create.method == Method::Post);
+        let was_new = is_posted || binding.delete.is_some() || binding.element.is_some();
+        let defaults = if was_new && !record.was_imported() {
+            record.memory.defaults()
+        } else {
+            BTreeMap::new()
+        };
+        (record.read_as_sent.clone(), defaults)
     }
 
     /// Records what the next attempt and the checks afterwards must know of a finished body.
@@ -237,14 +275,9 @@ impl Exchange<'_> {
         if !evidence.restored.borrow().is_empty() {
             self.mask_undeclared_secrets(&body);
         }
-        let is_element =
-            (self.object.as_ref()).is_some_and(|(binding, _)| binding.element.is_some());
-        let is_full = is_element || self.is_main(operation) && View::of(operation) == View::Whole;
         let sent_back = &mut self.pre_read().sent_back;
         sent_back.restored = evidence.restored.take();
         sent_back.unconverted = evidence.unconverted.take();
-        sent_back.has_full_body |= is_full;
-        sent_back.set_properties(operation, payload.names());
     }
 
     /// No attribute has the values that a `from` hides, so only their names show which of them an error must not quote.

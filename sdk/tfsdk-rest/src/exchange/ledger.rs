@@ -101,6 +101,8 @@ pub(crate) struct Ledger {
     responses: Vec<Value>,
     /// Whether a response has said that its request is still being processed.
     is_processing: bool,
+    /// Whether the update has sent all its requests, which may be none.
+    is_complete: bool,
     /// Whether every follow-up that was due has succeeded.
     has_finished_follow_ups: bool,
     /// The failure that the API has reported while the provider waited for a repair.
@@ -158,6 +160,15 @@ impl Ledger {
 
     pub(crate) fn has_written(&self) -> bool {
         !self.entries.is_empty() || !self.members.is_empty()
+    }
+
+    pub(crate) fn mark_complete(&mut self) {
+        self.is_complete = true;
+    }
+
+    /// Whether a read now shows the object as it is before the writes.
+    pub(super) fn is_before_writes(&self) -> bool {
+        !self.has_written() && !self.is_complete
     }
 
     pub(crate) fn has_adapted(&self, adaptation: Adaptation) -> bool {

@@ -6,7 +6,7 @@
 //!
 //! | Question | Modules |
 //! | --- | --- |
-//! | What happens to a request before it is sent? | `transforms` runs hooks and expressions; `gate` sees every body last; `scopes`; `conditional` and `etag` for the If-Match header |
+//! | What happens to a request before it is sent? | `transforms` runs hooks and expressions; `gate` sees every body last; `conversion_losses` stops one in which an expression loses a value; `scopes`; `conditional` and `etag` for the If-Match header |
 //! | What does a write keep of the object as it was? | `pre_read`; `recent_edits` for earlier writes of this run; `echoed_secrets` |
 //! | What does a response mean? | `reply` classifies it; `parse` finds the object; `misfits` reports values of the wrong type; `capture` keeps the JSON |
 //! | Is the object gone, and does the mapping need a `gone` entry? | `not_found`; `origin` checks that a 404 is the API's; `absence` suggests the entry |
@@ -21,6 +21,7 @@ pub(crate) mod capture;
 mod checked_retries;
 mod conditional;
 mod confirming;
+mod conversion_losses;
 mod echoed_secrets;
 pub(crate) mod elements;
 pub(crate) mod etag;

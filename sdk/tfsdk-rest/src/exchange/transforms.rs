@@ -28,7 +28,7 @@ impl<'a> Exchange<'a> {
     /// Enables those that apply to the further reads of `resource`, which follow the read of `main`.
     pub(super) fn with_hooks_of_parts(self, resource: &'static Resource, main: &Self) -> Self {
         let known = main
-            .transforms
+            .transforms_of_reads()
             .map_or_else(Known::nothing, Transforms::known);
         let mut exchange = self.with_hooks(Owner::Resource(resource), known);
         exchange.transforms = exchange.transforms.map(Transforms::for_parts);
@@ -41,6 +41,15 @@ impl<'a> Exchange<'a> {
             transforms: self.transforms.map(Transforms::lenient),
             ..self.clone()
         })
+    }
+
+    /// The hooks and expressions for the object in a response that arrives now.
+    pub(super) fn transforms_of_reads(&self) -> Option<Transforms<'a>> {
+        let transforms = self.transforms?;
+        if self.ledger().is_before_writes() {
+            return Some(transforms.before_update());
+        }
+        Some(transforms)
     }
 
     /// Whether the request of `operation` needs the object as it is now.
@@ -86,6 +95,10 @@ impl<'a> Exchange<'a> {
         let Some(json) = body.and_then(|body| response::parse_quietly(body)) else {
             return;
         };
+        let transforms = match self.transforms_of_reads() {
+            Some(of_reads) if transforms.is_read(operation) => of_reads,
+            _ => transforms,
+        };
         let has_error = response::reports_error(&json);
         response.unconverted = Some(std::mem::take(&mut response.body));
         match transforms.response(operation, json) {
@@ -102,10 +115,17 @@ impl<'a> Exchange<'a> {
 
     /// `object` after the hooks and expressions for responses; `None` if there are none.
     pub(crate) fn after_hooks(&self, object: &Json) -> Result<Option<Json>, Failure> {
-        let Some(transforms) = self.transforms else {
+        let Some(transforms) = self.transforms_of_reads() else {
             return Ok(None);
         };
         let transformed = transforms.object(object.clone())?;
+        if let Some((_, private)) = &self.object
+            && transforms.converts_attributes()
+        {
+            let known = private.get().read_as_sent.clone();
+            let learned = transforms.read_as_sent(object, &known);
+            private.get().read_as_sent.extend(learned);
+        }
         self.capture_original(object, &transformed);
         Ok(Some(transformed))
     }
@@ -125,7 +145,7 @@ impl<'a> Exchange<'a> {
 
     /// The `object` of a response as a write starts from it, which the transforms for requests turn back.
     pub(crate) fn writable(&self, object: &Json) -> Result<Json, Failure> {
-        Ok(match self.transforms {
+        Ok(match self.transforms_of_reads() {
             Some(transforms) => transforms.writable(object, transforms.object(object.clone())?),
             None => object.clone(),
         })

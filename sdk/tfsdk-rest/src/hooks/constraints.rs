@@ -8,8 +8,10 @@
 
 use crate::declaration::{Attribute, Constraint, Kind, Resource};
 use crate::value::{configured, member, places};
+use std::collections::{BTreeMap, BTreeSet};
 use tfsdk::{AttributePath, Diagnostics, Value};
 
+#[derive(Clone)]
 #[cfg_attr(not(feature = "jq"), allow(dead_code))]
 enum Outcome {
     /// The rule holds, or waits for an unknown value.
@@ -27,8 +29,8 @@ pub(crate) fn check_constraints(declaration: &Resource, config: &Value) -> Diagn
     }
     let arguments = with_defaults(&Kind::Object(declaration.attributes), config);
     for constraint in declaration.binding.constraints {
-        for (path, input) in inputs(declaration.attributes, constraint.of, &arguments) {
-            if let Outcome::Violated(detail) = judge(constraint, input, &arguments) {
+        for (path, outcome) in outcomes(declaration, constraint, &arguments) {
+            if let Outcome::Violated(detail) = outcome {
                 report(constraint, path, detail, &mut diagnostics);
             }
         }
@@ -49,28 +51,50 @@ pub(crate) fn check_planned_constraints(
     let arguments = with_defaults(&Kind::Object(declaration.attributes), config);
     let planned = with_planned(&arguments, plan);
     for constraint in declaration.binding.constraints {
-        let violation = |object: &Value, path: &AttributePath| {
-            let all = inputs(declaration.attributes, constraint.of, object);
-            let (_, input) = all.into_iter().find(|(own, _)| own == path)?;
-            match judge(constraint, input, object) {
-                Outcome::Violated(detail) => Some(detail),
-                Outcome::Allowed | Outcome::Undecided => None,
-            }
-        };
+        let undecided: BTreeSet<AttributePath> = outcomes(declaration, constraint, &arguments)
+            .filter_map(|(path, outcome)| matches!(outcome, Outcome::Undecided).then_some(path))
+            .collect();
+        if undecided.is_empty() {
+            continue;
+        }
         // The server evidently accepts what the object has, such as a `most` of 0 for no limit.
-        let was_violated =
-            |path: &AttributePath| !prior.is_null() && violation(prior, path).is_some();
-        for (path, input) in inputs(declaration.attributes, constraint.of, &arguments) {
-            if matches!(judge(constraint, input, &arguments), Outcome::Undecided)
-                && let Some(detail) = violation(&planned, &path)
-                && !was_violated(&path)
-            {
+        let accepted = violations(declaration, constraint, prior);
+        for (path, detail) in violations(declaration, constraint, &planned) {
+            if undecided.contains(&path) && !accepted.contains_key(&path) {
                 let detail =
                     format!("{detail}\n\nAn omitted argument counts with its planned value.");
                 report(constraint, path, detail, diagnostics);
             }
         }
     }
+}
+
+/// The outcome of `constraint` for each of its inputs in `arguments`.
+fn outcomes(
+    declaration: &Resource,
+    constraint: &Constraint,
+    arguments: &Value,
+) -> impl Iterator<Item = (AttributePath, Outcome)> + use<> {
+    let inputs = inputs(declaration.attributes, constraint.of, arguments);
+    let (paths, inputs): (Vec<_>, Vec<_>) = inputs.into_iter().unzip();
+    paths.into_iter().zip(judge(constraint, &inputs, arguments))
+}
+
+/// The details of the errors, by the paths of their inputs.
+fn violations(
+    declaration: &Resource,
+    constraint: &Constraint,
+    object: &Value,
+) -> BTreeMap<AttributePath, String> {
+    if object.is_null() {
+        return BTreeMap::new();
+    }
+    let outcomes = outcomes(declaration, constraint, object);
+    let violations = outcomes.filter_map(|(path, outcome)| match outcome {
+        Outcome::Violated(detail) => Some((path, detail)),
+        Outcome::Allowed | Outcome::Undecided => None,
+    });
+    violations.collect()
 }
 
 fn report(
@@ -151,6 +175,8 @@ fn add_elements<'v>(
     value: &'v Value,
     found: &mut Vec<(AttributePath, &'v Value)>,
 ) {
+    #[cfg(all(test, feature = "jq"))]
+    super::expression::work::count();
     match (kind.element(), value) {
         _ if value.is_null() || value.is_unknown() => {}
         (Some(element), Value::List(all)) => {
@@ -172,8 +198,9 @@ fn add_elements<'v>(
     }
 }
 
+/// One outcome for each of `inputs`, which share one `$plan`.
 #[cfg(feature = "jq")]
-fn judge(constraint: &Constraint, input: &Value, arguments: &Value) -> Outcome {
+fn judge(constraint: &Constraint, inputs: &[&Value], arguments: &Value) -> Vec<Outcome> {
     use super::expression::json;
     use tfsdk_jq::{Program, Verdict};
 
@@ -186,7 +213,7 @@ fn judge(constraint: &Constraint, input: &Value, arguments: &Value) -> Outcome {
     };
     let program = match Program::compile(constraint.jq) {
         Ok(program) => program,
-        Err(mistake) => return failed(&mistake.message),
+        Err(mistake) => return vec![failed(&mistake.message); inputs.len()],
     };
     let is_known = |value: &Value, paths: &[Vec<String>]| {
         paths.iter().all(|path| {
@@ -198,23 +225,39 @@ fn judge(constraint: &Constraint, input: &Value, arguments: &Value) -> Outcome {
         })
     };
     let reads = program.reads();
-    if !is_known(input, &reads.input) || !is_known(arguments, &reads.plan) {
-        return Outcome::Allowed;
+    if inputs.is_empty() || !is_known(arguments, &reads.plan) {
+        return vec![Outcome::Allowed; inputs.len()];
     }
-    let plan = match reads.plan.is_empty() {
-        true => &Value::Null,
-        false => arguments,
+    let plan = if reads.plan.is_empty() {
+        &Value::Null
+    } else {
+        arguments
     };
-    match program.judge(json(input).to_string(), json(plan).to_string()) {
-        Verdict::Holds => Outcome::Allowed,
-        Verdict::Undecided => Outcome::Undecided,
-        Verdict::Broken => Outcome::Violated(constraint.message.to_owned()),
-        Verdict::NoBoolean => failed("its result is neither true nor false"),
-        Verdict::Failed(why) => failed(&why),
-    }
+    let is_ready = |input: &Value| is_known(input, &reads.input);
+    let ready = inputs.iter().filter(|input| is_ready(input));
+    let texts = ready.map(|input| json(input).to_string()).collect();
+    let mut verdicts = program
+        .judge_each(texts, json(plan).to_string())
+        .into_iter();
+    let outcomes = inputs.iter().map(|input| {
+        let verdict = if is_ready(input) {
+            verdicts.next()
+        } else {
+            None
+        };
+        match verdict {
+            None | Some(Verdict::Holds) => Outcome::Allowed,
+            Some(Verdict::Undecided) => Outcome::Undecided,
+            Some(Verdict::Broken) => Outcome::Violated(constraint.message.to_owned()),
+            Some(Verdict::NoBoolean) => failed("its result is neither true nor false"),
+            Some(Verdict::Failed(why)) => failed(&why),
+        }
+    });
+    outcomes.collect()
 }
 
 #[cfg(not(feature = "jq"))]
-fn judge(_: &Constraint, _: &Value, _: &Value) -> Outcome {
-    Outcome::Violated("The provider was built without the feature `jq`.".to_owned())
+fn judge(_: &Constraint, inputs: &[&Value], _: &Value) -> Vec<Outcome> {
+    let detail = "The provider was built without the feature `jq`.";
+    vec![Outcome::Violated(detail.to_owned()); inputs.len()]
 }

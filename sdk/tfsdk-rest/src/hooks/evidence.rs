@@ -3,9 +3,24 @@
 use super::expression::{Expression, Variables};
 use super::{Json, Original, Read};
 use crate::value::embedded;
-use crate::wire::request::MaskFilter;
+use crate::wire::request::{MaskFilter, View};
 use std::cell::RefCell;
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
+
+/// A value that a conversion would lose or change.
+#[derive(Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) struct Loss {
+    pub address: String,
+    pub cause: Cause,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum Cause {
+    /// `from` hides a part that cannot be put back.
+    HiddenPart,
+    /// There is no `from`, and nothing has shown whether reads have the form of requests.
+    UnknownForm,
+}
 
 #[derive(Debug, Default)]
 pub(crate) struct Evidence {
@@ -16,6 +31,15 @@ pub(crate) struct Evidence {
     pub masks: MaskFilter,
     /// Whether the body adds or removes some elements of a collection, and so must not get any others.
     pub is_incremental: bool,
+    /// `None` if the request is not about to be sent.
+    pub view: Option<View>,
+    /// Whether the body is the whole object.
+    pub is_full: bool,
+    /// The attributes with only a `to` that reads have as it gives them.
+    pub read_as_sent: BTreeSet<String>,
+    /// What the server has chosen for omitted values, by their pointers.
+    pub defaults: BTreeMap<String, Json>,
+    pub losses: RefCell<BTreeSet<Loss>>,
     /// The hidden properties that the server has refused to take back.
     pub refused: BTreeSet<String>,
     /// The hidden properties that the body has got back.
@@ -27,6 +51,11 @@ pub(crate) struct Evidence {
 }
 
 impl Evidence {
+    pub(super) fn lose(&self, address: &str, cause: Cause) {
+        let address = address.to_owned();
+        self.losses.borrow_mut().insert(Loss { address, cause });
+    }
+
     /// Whether the body may get the hidden properties `names` back. If so, it counts as having them.
     pub(super) fn admits(&self, names: BTreeSet<String>) -> bool {
         let is_admitted = self.refused.is_disjoint(&names);

@@ -39,6 +39,22 @@ impl Expression {
         ![PLAN, PRIOR, CURRENT].iter().any(|name| self.names(name))
     }
 
+    pub fn uses_current(self) -> bool {
+        self.names(CURRENT)
+    }
+
+    /// Whether it reads `property` of `$current`, at any depth.
+    pub fn takes_from_current(self, property: &str) -> bool {
+        let paths = self.paths_in(CURRENT);
+        paths
+            .iter()
+            .any(|path| path.last().is_some_and(|last| last == property))
+    }
+
+    pub fn takes_all_of_current(self) -> bool {
+        self.paths_in(CURRENT).iter().any(Vec::is_empty)
+    }
+
     /// Whether its text has the name of `property` as a whole word.
     pub fn mentions(self, property: &str) -> bool {
         let is_in_word = |sign: char| sign.is_alphanumeric() || sign == '_';
@@ -55,8 +71,10 @@ impl Expression {
             }
             current => current.filter(|_| self.names(CURRENT)),
         };
-        let plan = self.names(PLAN).then(|| variables.plan());
-        let prior = (self.names(PRIOR)).then(|| json(variables.known.prior.value()));
+        // It may run for each element of a list, so it gets only the attributes that it reads.
+        let plan = (self.names(PLAN)).then(|| variables.plan(&self.paths_in(PLAN)));
+        let prior = variables.known.prior.value();
+        let prior = (self.names(PRIOR)).then(|| json(&narrowed(prior, &self.paths_in(PRIOR))));
         let texts = [plan.as_ref(), prior.as_ref(), current];
         let texts = texts.map(|json| json.unwrap_or(&Json::Null).to_string());
         let (text, has_found_collection) =
@@ -104,6 +122,14 @@ impl Expression {
         tfsdk_jq::Program::compile(self.source).is_ok_and(|program| program.names(variable))
     }
 
+    /// The parts of `variable` that it may read. An empty path stands for all of it.
+    fn paths_in(self, variable: &str) -> Vec<Vec<String>> {
+        let program = tfsdk_jq::Program::compile(self.source);
+        program.map_or(Vec::new(), |program| {
+            program.reads().of_variable(variable).to_vec()
+        })
+    }
+
     fn has_default(self) -> bool {
         tfsdk_jq::Program::compile(self.source).is_ok_and(|program| program.has_default())
     }
@@ -121,6 +147,10 @@ impl Expression {
         false
     }
 
+    fn paths_in(self, _: &str) -> Vec<Vec<String>> {
+        Vec::new()
+    }
+
     fn has_default(self) -> bool {
         false
     }
@@ -132,8 +162,8 @@ impl Expression {
 
 impl Variables<'_> {
     /// The plan with the write-only values. A data source has only its arguments.
-    fn plan(self) -> Json {
-        let [config, plan, prior] = self.known.values();
+    fn plan(self, paths: &[Vec<String>]) -> Json {
+        let [config, plan, prior] = &self.known.values().map(|object| narrowed(object, paths));
         if plan.is_null() {
             return json(config);
         }
@@ -150,8 +180,23 @@ impl Variables<'_> {
     }
 }
 
+/// `object` with only the attributes at which `paths` begin.
+fn narrowed(object: &Value, paths: &[Vec<String>]) -> Value {
+    let names: Option<Vec<&String>> = paths.iter().map(|path| path.first()).collect();
+    let Some((names, attributes)) = names.zip(object.as_object()) else {
+        return object.clone();
+    };
+    let read = attributes.iter().filter(|(name, _)| names.contains(name));
+    Value::Object(
+        read.map(|(name, value)| (name.clone(), value.clone()))
+            .collect(),
+    )
+}
+
 /// As Terraform's `jsonencode` writes it. An unknown value is null.
 pub(super) fn json(value: &Value) -> Json {
+    #[cfg(all(test, feature = "jq"))]
+    work::count();
     match value.undynamic() {
         Value::Bool(value) => Json::Bool(*value),
         Value::Number(number) => Json::Number(number.clone()),
@@ -166,5 +211,23 @@ pub(super) fn json(value: &Value) -> Json {
             members.collect()
         }
         _ => Json::Null,
+    }
+}
+
+/// Counts the values that are visited for expressions.
+#[cfg(all(test, feature = "jq"))]
+pub(super) mod work {
+    use std::cell::Cell;
+
+    thread_local!(static VALUES: Cell<usize> = const { Cell::new(0) });
+
+    pub fn count() {
+        VALUES.set(VALUES.get() + 1);
+    }
+
+    pub fn during(run: impl FnOnce()) -> usize {
+        VALUES.set(0);
+        run();
+        VALUES.get()
     }
 }

@@ -10,9 +10,9 @@
 //! | --- | --- |
 //! | What does a hook see? | `known` for the configuration, plan and prior state; `planning` for a plan; `outgoing` for a request; `attempt` for one attempt of it |
 //! | Which hooks and expressions does a type have? | `transforms`; `attribute` for validators and plan modifiers |
-//! | Where do they run? | `apply` on plans and after a delete; `requests`; `responses`; `error_checks`, `constraints` for an error in a 2xx |
+//! | Where do they run? | `apply` on plans and after a delete; `requests`; `responses`; `error_checks`, `constraints` for an error in a 2xx; `constraints_tests` counts their work |
 //! | How is a jq expression evaluated? | `expression`; `evidence` for the reads before a write |
-//! | How does a write keep what an expression hides? | `original` finds the unconverted object; `stored` selects values that go back unconverted; `restore` puts back omitted parts |
+//! | How does a write keep what an expression hides? | `original` finds the unconverted object; `stored` selects values that go back unconverted; `restore` puts back omitted parts; `one_way` is for a `to` without a `from` |
 //! | Which values are derived from secrets? | `secrets` |
 //! | How does `gen test` run the hooks of a crate? | `remote` runs them in another process; `site` names the running hook |
 
@@ -23,17 +23,20 @@
 // | What does a hook see? | `known`, `planning`, `outgoing`, `attempt`; `site` names the running hook |
 // | Which hooks and expressions does a type have? | `transforms`, `expression`; `attribute` for validators and plan modifiers |
 // | When do they run? | `apply` on plans and after a delete; `requests`; `responses`; `error_checks` for an error in a 2xx; `remote` in another process |
-// | How does a value survive a conversion without an exact inverse? | `evidence` has the earlier reads, and `original` the unconverted object; `stored` skips the conversion, and `restore` puts back what it hides |
+// | How does a value survive a conversion without an exact inverse? | `evidence` has the earlier reads, and `original` the unconverted object; `stored` skips the conversion, `restore` puts back what it hides, and `one_way` is for a `to` without a `from` |
 // | What do they make of secrets? | `secrets` |
 
 mod apply;
 pub(crate) mod attempt;
 mod attribute;
 mod constraints;
+#[cfg(all(test, feature = "jq"))]
+mod constraints_tests;
 mod error_checks;
 mod evidence;
 mod expression;
 mod known;
+mod one_way;
 mod original;
 mod outgoing;
 mod planning;
@@ -55,7 +58,7 @@ pub use attribute::AttributePlan;
 pub(crate) use attribute::{plan_attributes, validate_attributes};
 pub(crate) use constraints::{check_constraints, check_planned_constraints};
 pub(crate) use error_checks::{Checked, ErrorChecks};
-pub(crate) use evidence::Evidence;
+pub(crate) use evidence::{Cause, Evidence, Loss};
 pub use known::{Key, Known, Nested, Object, key};
 pub(crate) use original::Original;
 pub use outgoing::Outgoing;

@@ -1,8 +1,8 @@
 //! Builds a request with the hooks and expressions of its type. No IO.
 
 use super::apply::run;
-use super::expression::{CURRENT, Expression, PLAN, PRIOR, Variables};
-use super::restore::{BodyConversion, Configured, configured_by_create};
+use super::expression::{CURRENT, Expression, Variables};
+use super::restore::{BodyConversion, configured_by_create};
 use super::transforms::{Direction, Role, Transforms};
 use super::{Evidence, Json, Outgoing};
 use crate::declaration::{Attribute, Body, Kind, Operation};
@@ -223,8 +223,8 @@ impl Rewriter<'_> {
         apply(envelope.and(self.of_body()), wrapped)
     }
 
-    /// What the configuration sets, if the request is a create.
-    fn configured(&self, envelope: Option<&str>) -> Option<Configured> {
+    /// If the request is a create: its configuration, and the body that this gives by itself.
+    fn configured(&self, envelope: Option<&str>) -> Option<[Json; 2]> {
         let decision = self.decision?;
         let kind = Kind::Object(decision.attributes);
         let object = configured_by_create(decision.phase, &kind, decision.content().config)?;
@@ -234,7 +234,7 @@ impl Rewriter<'_> {
             ..self.variables
         };
         let body = self.converted(&object, envelope, variables);
-        Some(Configured { object, body })
+        Some([object, body.unwrap_or_default()])
     }
 
     fn of_body(&self) -> Option<Expression> {
@@ -311,21 +311,19 @@ impl Rewrite for Rewriter<'_> {
     }
 
     fn restored(&self, body: &Json, envelope: Option<&str>) -> Option<Json> {
-        let of_body = envelope.and(self.of_body());
-        let expressions = Vec::from_iter(self.of_object().into_iter().chain(of_body));
-        if expressions.is_empty() {
+        let (decision, evidence) = self.decision.zip(self.evidence)?;
+        let writes_object = matches!(self.role, Role::Create | Role::Update | Role::Then(_));
+        if !writes_object || evidence.is_incremental || decision.element.is_some() {
             return None;
         }
+        let of_body = envelope.and(self.of_body());
         let convert = |object: &Json| self.converted(object, envelope, self.variables);
-        let may_send_difference = expressions
-            .iter()
-            .any(|to| to.names(PLAN) || to.names(PRIOR));
         let to = BodyConversion {
-            configured: self.configured(envelope),
-            expressions,
+            decision,
+            expressions: self.of_object().into_iter().chain(of_body).collect(),
             convert: &convert,
-            replaces: matches!(self.role, Role::Create | Role::Update) && !may_send_difference,
+            configured: &|| self.configured(envelope),
         };
-        self.transforms.restored_body(self.evidence?, to, body)
+        self.transforms.restored_body(evidence, to, body)
     }
 }

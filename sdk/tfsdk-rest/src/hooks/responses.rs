@@ -19,6 +19,12 @@ impl Transforms<'_> {
         role.is_some_and(|role| self.of_operation(role, Direction::From).is_some())
     }
 
+    /// Whether `operation` only reads.
+    pub(crate) fn is_read(self, operation: &Operation) -> bool {
+        let role = self.owner.role(operation);
+        matches!(role, Some(Role::Read | Role::List | Role::Find)) || is_further_read(operation)
+    }
+
     /// Whether that expression has the name of `property`.
     pub(crate) fn response_mentions(self, operation: &Operation, property: &str) -> bool {
         let role = self.owner.role(operation);
@@ -38,9 +44,7 @@ impl Transforms<'_> {
         };
         let result = expression.evaluate(&response, self.variables());
         let has_error = reports_error(&response);
-        let is_read = matches!(role, Some(Role::Read | Role::List | Role::Find))
-            || is_further_read(operation);
-        if !is_read {
+        if !self.is_read(operation) {
             let has_object =
                 (result.as_ref()).is_ok_and(|result| !is_empty(&result.json, operation));
             if is_only_error(&response) || has_error && !has_object {
@@ -162,7 +166,7 @@ impl Transforms<'_> {
 
     /// The planned and the prior values of an attribute, each with what a request has for it. A response that has the
     /// latter means the former, so a conversion needs no inverse to be verified, and the user's spelling stays.
-    fn known_encodings(self, address: &'static str) -> Vec<[Json; 2]> {
+    pub(super) fn known_encodings(self, address: &'static str) -> Vec<[Json; 2]> {
         let chain = places::chain(self.attributes(), address);
         let Some(attribute) = chain
             .last()

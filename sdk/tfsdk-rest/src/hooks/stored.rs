@@ -1,8 +1,9 @@
 //! Decides which values of a body skip their attribute's `to` expression, and go back as the server has them. A `to`
 //! need not have an exact inverse, so converting a value that came from a read could change it.
 
+use super::evidence::Cause;
 use super::expression::Expression;
-use super::restore::configured_by_create;
+use super::restore::AttributeConversion;
 use super::transforms::{Direction, Transforms};
 use super::{Evidence, Json};
 use crate::declaration::{Attribute, Clear, Equality, Kind, Presence, Wire};
@@ -13,9 +14,9 @@ use crate::value::{
     configured, decode_exactly, decode_quietly, elements, embedded, is_zero, member, places,
     pointer,
 };
-use crate::wire::request::Decision;
 use crate::wire::request::kept::may_be_another;
 use crate::wire::request::rewrite::StoredValues;
+use crate::wire::request::{Decision, Phase, View};
 use tfsdk::Value;
 
 /// An object from a read before a write, or a value in it.
@@ -24,6 +25,8 @@ pub(crate) struct Read {
     /// Before the conversions of attributes.
     pub raw: Json,
     pub converted: Json,
+    /// Before all expressions.
+    pub original: Json,
 }
 
 impl Read {
@@ -32,6 +35,7 @@ impl Read {
         Self {
             raw: part(&self.raw),
             converted: part(&self.converted),
+            original: part(&self.original),
         }
     }
 }
@@ -190,7 +194,7 @@ struct Finder<'a> {
 }
 
 impl Finder<'_> {
-    fn object(&mut self, attributes: &[Attribute], object: &Occurrence<'_>) {
+    fn object(&mut self, attributes: &'static [Attribute], object: &Occurrence<'_>) {
         for attribute in attributes {
             let mut value = object.member(attribute);
             let is_other_variant =
@@ -205,7 +209,10 @@ impl Finder<'_> {
             let converts_members =
                 (self.addresses.iter()).any(|address| address.starts_with(&inside));
             let mut stored = self.stored_form(attribute, &value);
-            if stored.is_none() && !is_in_new && !converts_members {
+            // The request for one of the `members` has no other element.
+            let is_partial = self.evidence.is_incremental
+                || self.decision.element.is_some() && object.place.is_empty();
+            if stored.is_none() && !is_in_new && !converts_members && !is_partial {
                 stored = self.with_hidden_parts(attribute, &value);
             }
             if let Some(stored) = stored
@@ -257,40 +264,88 @@ impl Finder<'_> {
         let is_same =
             |read: &&Read| !read.raw.is_null() && is_same(attribute, value.sent, &read.converted);
         let stored = match value.reads.iter().find(is_same) {
+            // The `from` of the resource has undone the attribute's `to`.
+            Some(read)
+                if from.is_none() && !read.original.is_null() && read.original != read.raw =>
+            {
+                return None;
+            }
             Some(read) => &read.raw,
             None if from.is_none() && self.is_servers_choice(attribute, value) => value.sent,
             None => return None,
         };
-        self.requests_take((to, from), value.sent, stored)
-            .then(|| stored.clone())
+        if !self.requests_take((to, from), value.sent, stored) {
+            return None;
+        }
+        let is_form_known = from.is_some()
+            || stored != value.sent
+            || self.evidence.read_as_sent.contains(&value.address)
+            || !self.transforms.changes(&value.address, stored);
+        if !is_form_known && !self.converts_mask(value) {
+            return Some(self.in_unknown_form(attribute, value));
+        }
+        Some(stored.clone())
+    }
+
+    /// Null omits the value, which gives the server's default again. For any other, the gate stops the request.
+    fn in_unknown_form(&self, attribute: &Attribute, value: &Occurrence<'_>) -> Json {
+        let sent = decode_quietly(&attribute.kind, value.sent);
+        let is_default = self.evidence.defaults.get(&value.place) == Some(value.sent)
+            || attribute.server_default() == Some(sent);
+        let is_omission_enough =
+            self.evidence.view == Some(View::Whole) || !differs(attribute, value.plan, value.prior);
+        if is_default && is_omission_enough {
+            return Json::Null;
+        }
+        self.evidence.lose(&value.address, Cause::UnknownForm);
+        value.sent.clone()
     }
 
     /// The converted value, with the parts of the stored one that its `from` hides.
-    fn with_hidden_parts(&self, attribute: &Attribute, value: &Occurrence<'_>) -> Option<Json> {
-        let (to, from) = self.expressions(attribute, &value.address)?;
-        let (from, stored) = (from?, &value.reads.first()?.raw);
-        if stored.is_null() || !from.is_pure_function() {
+    fn with_hidden_parts(
+        &self,
+        attribute: &'static Attribute,
+        value: &Occurrence<'_>,
+    ) -> Option<Json> {
+        let (transforms, address) = (self.transforms, value.address.as_str());
+        let is_scalar = attribute.kind.element().is_none() && attribute.kind.members().is_empty();
+        let conversion = AttributeConversion {
+            attribute,
+            address,
+            to: transforms.of_attribute(address, Direction::To)?,
+            from: transforms.of_attribute(address, Direction::From)?,
+            is_configured: self.decision.phase == Phase::Create && !value.config.is_null()
+                || is_scalar
+                    && (may_be_secret(attribute) || differs(attribute, value.plan, value.prior)),
+        };
+        let stored = &value.reads.first()?.raw;
+        let is_returned = attribute.returned && !attribute.write_only && !stored.is_null();
+        if !is_returned || conversion.to.uses_current() || transforms.has_hook_at(address) {
             return None;
         }
         if value.sent.is_null() {
-            return self.only_hidden_elements(attribute, value, [to, from]);
+            return self.only_hidden_elements(&conversion, value);
         }
-        self.transforms.restored_value(
-            self.evidence,
-            &attribute.kind,
-            [to, from],
-            [stored, value.sent],
-            configured_by_create(self.decision.phase, &attribute.kind, &value.config),
-        )
+        let restored =
+            transforms.restored_value(self.evidence, &conversion, [stored, value.sent])?;
+        if has_one_place(attribute) {
+            return Some(restored);
+        }
+        // Another property of the response may have another form, so only whole elements go back.
+        let converted = conversion
+            .to
+            .apply(value.sent, transforms.variables())
+            .ok()?;
+        (restored.as_array()?.len() > converted.as_array()?.len()).then_some(restored)
     }
 
     /// What remains of a collection that the plan removes, or that reads as empty; `None` if its `from` hides no element.
     fn only_hidden_elements(
         &self,
-        attribute: &Attribute,
+        conversion: &AttributeConversion<'_>,
         value: &Occurrence<'_>,
-        [to, from]: [Expression; 2],
     ) -> Option<Json> {
+        let AttributeConversion { attribute, to, .. } = *conversion;
         let read = value.reads.first()?;
         let stored = &read.raw;
         let empty = match attribute.kind {
@@ -308,14 +363,7 @@ impl Finder<'_> {
         if cleared.as_object().is_some_and(|all| !all.is_empty()) {
             return None;
         }
-        let remains = self.transforms.restored_value(
-            self.evidence,
-            &attribute.kind,
-            [to, from],
-            [stored, &empty],
-            None,
-        )?;
-        (remains != cleared).then_some(remains)
+        (self.transforms).restored_value(self.evidence, conversion, [stored, &empty])
     }
 
     /// Whether the request may have `stored` in place of the result of `to`. Only the server can show that it takes a
@@ -353,14 +401,12 @@ impl Finder<'_> {
     ) -> Option<(Expression, Option<Expression>)> {
         let transforms = self.transforms;
         let to = transforms.of_attribute(address, Direction::To)?;
-        let is_moved = |attribute: &Attribute| matches!(attribute.wire, Wire::Different(_));
-        let has_one_place = !is_moved(attribute) && !attribute.kind.has(is_moved);
         let is_returned = attribute.returned && !attribute.write_only;
-        let has_hook = [Direction::From, Direction::To]
-            .into_iter()
-            .any(|direction| transforms.converter(address, direction).is_some());
-        (has_one_place && is_returned && !has_hook && to.is_pure_function())
-            .then(|| (to, transforms.of_attribute(address, Direction::From)))
+        (has_one_place(attribute)
+            && is_returned
+            && !transforms.has_hook_at(address)
+            && to.is_pure_function())
+        .then(|| (to, transforms.of_attribute(address, Direction::From)))
     }
 
     /// Whether a read that has the same value may stand in for it.
@@ -424,6 +470,11 @@ impl Finder<'_> {
         });
         has_same_type && is_undone && self.evidence.admits(hidden)
     }
+}
+
+fn has_one_place(attribute: &Attribute) -> bool {
+    let is_moved = |attribute: &Attribute| matches!(attribute.wire, Wire::Different(_));
+    !is_moved(attribute) && !attribute.kind.has(is_moved)
 }
 
 fn differs(attribute: &Attribute, planned: &Value, other: &Value) -> bool {

@@ -156,6 +156,21 @@ impl<'a> Transforms<'a> {
         }
     }
 
+    /// The transforms of a refresh, which has no plan.
+    pub(crate) fn as_in_refresh(self) -> Self {
+        self.knowing(Known::nothing().prior(self.known.prior.value()))
+    }
+
+    /// Those of a read before an update. It is compared with the state, so a `from` must not show it in the plan's spelling.
+    pub(crate) fn before_update(self) -> Self {
+        let is_update = !self.known.prior.is_null() && !self.known.plan.is_null();
+        if is_update && self.hooks.after_read.is_none() {
+            self.as_in_refresh()
+        } else {
+            self
+        }
+    }
+
     pub(crate) fn without_hooks(mut self) -> Self {
         self.hooks = &NO_HOOKS;
         self
@@ -194,13 +209,6 @@ impl<'a> Transforms<'a> {
             && self.hooks.before_list.is_none()
             && self.hooks.after_read.is_none()
             && !of_responses.any(|expression| expression.names(PRIOR) || expression.names(PLAN))
-    }
-
-    /// Whether it has expressions and no hook for responses, so that converting a made-up object has no effect.
-    pub(crate) fn reads_by_expressions_alone(self) -> bool {
-        self.all().next().is_some()
-            && self.hooks.after_read.is_none()
-            && self.hooks.decode.is_empty()
     }
 
     /// Whether a `from` may hide a part of the top-level attribute.
@@ -292,6 +300,11 @@ impl<'a> Transforms<'a> {
     pub(super) fn converter(self, address: &str, direction: Direction) -> Option<Convert> {
         let mut all = self.converters(direction).iter();
         all.find_map(|(name, hook)| (*name == address).then_some(*hook))
+    }
+
+    pub(super) fn has_hook_at(self, address: &str) -> bool {
+        let mut directions = [Direction::From, Direction::To].into_iter();
+        directions.any(|direction| self.converter(address, direction).is_some())
     }
 
     /// The addresses of the converted attributes, outer ones first.

@@ -51,6 +51,8 @@ pub(crate) struct Record {
     pub order: Option<Json>,
     /// The outline of the configuration that an update was planned from. Only a plan has it, and no state.
     pub planned: Option<Json>,
+    /// The addresses of the attributes with only a `to`, whose result a read has had (see `hooks::one_way`).
+    pub read_as_sent: BTreeSet<String>,
     /// The argument that the state has as null until an update has got through its follow-ups.
     pub resend: Option<String>,
     /// Set by the import of a singleton: every attribute may be null, and an import must store something.
@@ -85,6 +87,7 @@ impl Record {
             create_only: strings("create_only"),
             kept_if_omitted: strings("kept_if_omitted"),
             left_out: strings("left_out"),
+            read_as_sent: strings("read_as_sent"),
             unconfirmed: strings("unconfirmed"),
             unset_scopes: strings("unset_scopes"),
             untracked: strings("untracked"),
@@ -137,6 +140,7 @@ impl Record {
                 &loaded.kept_if_omitted,
             ),
             ("left_out", &self.left_out, &loaded.left_out),
+            ("read_as_sent", &self.read_as_sent, &loaded.read_as_sent),
             ("unset_scopes", &self.unset_scopes, &loaded.unset_scopes),
             ("untracked", &self.untracked, &loaded.untracked),
             ("unconfirmed", &self.unconfirmed, &loaded.unconfirmed),

@@ -4,7 +4,7 @@
 //! | --- | --- |
 //! | Where is a value? | `address` in a Terraform value; `pointer` and `selection` in JSON; `places` in both, at any depth |
 //! | How does a response become a value? | `decode`; `variant` for alternative schemas; `computed` for data sources; `undocumented` for the properties that no attribute covers |
-//! | What if the API has another shape than Terraform? | `projection`, `entries`, `wire_form`; `hidden` for the differences that a conversion hides |
+//! | What if the API has another shape than Terraform? | `projection`, `entries`, `wire_form` |
 //! | Where else do values come from? | `defaults`; `parse` for an import ID or the environment; `sample` for tracing attributes through a request |
 //! | Are two values the same? | `equality` and `format` as declared; `changes` in a plan; `respelling` for a string that the server has rewritten; `pairing` for the elements of two lists |
 //! | Has the server derived a value from an argument? | `followers` |
@@ -22,7 +22,6 @@ pub(crate) mod entries;
 pub(crate) mod equality;
 pub(crate) mod followers;
 pub(crate) mod format;
-pub(crate) mod hidden;
 pub(crate) mod pairing;
 mod parse;
 pub(crate) mod places;

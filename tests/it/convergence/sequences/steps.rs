@@ -345,7 +345,10 @@ impl Run<'_> {
 
     async fn regenerate(&mut self) {
         let second = declared(self.server().behaviour, true, self.refresh);
-        let mut regenerated = self.stops.start(RestProvider::new(second), self.endpoint).await;
+        let mut regenerated = self
+            .stops
+            .start(RestProvider::new(second), self.endpoint)
+            .await;
         for address in self.siblings().iter().chain([&WIDGET]) {
             regenerated.set_state(address, self.core.state(address).cloned());
         }

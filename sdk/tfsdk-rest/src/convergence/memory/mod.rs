@@ -76,6 +76,12 @@ impl Memory {
         self.has(OBJECT, Fact::BlanksOmitted)
     }
 
+    /// The values that the server has chosen for omitted arguments, by their keys.
+    pub(crate) fn defaults(&self) -> BTreeMap<String, Json> {
+        let default = |key: &String| Some((key.clone(), self.get(key, Fact::Default)?.clone()));
+        self.0.keys().filter_map(default).collect()
+    }
+
     pub(crate) fn mark_blanks_omitted(&mut self) {
         self.mark(OBJECT, Fact::BlanksOmitted);
     }

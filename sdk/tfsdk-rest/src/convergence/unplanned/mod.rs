@@ -11,15 +11,12 @@
 //! | --- | --- |
 //! | Which arguments have changed unplanned? | `search` |
 //! | Has a planned change also undone a change by someone else? | `overwritten` |
-//! | Does a conversion hide a change? | `raw` |
 //! | Are two elements the same object? | `same_object` |
 
 mod overwritten;
-mod raw;
 mod same_object;
 mod search;
 
-pub(crate) use raw::{Converted, find_raw};
 pub(super) use same_object::counterparts;
 pub(crate) use same_object::has_another_id;
 pub(crate) use search::find;

@@ -45,20 +45,12 @@ impl PreRead {
         self.baseline.clone()
     }
 
-    /// The objects before and after the writes, each before the expression of its operation, if that has one.
-    pub(crate) fn as_received(&self) -> [Option<Json>; 2] {
-        [self.baseline_received.clone(), self.received.clone()]
-    }
-
     /// The baseline before all hooks and expressions.
     pub(crate) fn original(&self) -> Option<Original> {
         let raw = self.baseline.as_ref()?.raw();
-        Some(original_in(&self.early_bodies, raw))
-    }
-
-    /// The same for `object`, the last one that was received.
-    pub(crate) fn original_of_last(&self, object: &Json) -> Original {
-        original_in(&self.bodies, object)
+        let newest_first = self.early_bodies.iter().rev();
+        let responses = newest_first.filter_map(|body| response::parse_quietly(body));
+        Some(Original::of(raw, responses))
     }
 
     /// The newest read before a write, which may follow earlier writes of this RPC.
@@ -77,14 +69,6 @@ impl PreRead {
         reads.dedup_by(|older, newer| Arc::ptr_eq(older, newer));
         reads
     }
-}
-
-fn original_in(bodies: &[Vec<u8>], object: &Json) -> Original {
-    let newest_first = bodies.iter().rev();
-    Original::of(
-        object,
-        newest_first.filter_map(|body| response::parse_quietly(body)),
-    )
 }
 
 impl Exchange<'_> {
@@ -150,12 +134,6 @@ impl Exchange<'_> {
         if reads.any(|read| transforms.takes_response(read)) {
             self.pre_read().bodies.push(response.body.clone());
         }
-        let mut object = None;
-        if transforms.takes_response(operation) && operation.among.is_empty() {
-            let body = response::parse_quietly(&response.body).unwrap_or_default();
-            object = response::unwrap(&body, operation.unwraps).cloned();
-        }
-        self.pre_read().received = object;
     }
 
     fn keep_read(&self, read: Baseline) {
@@ -173,7 +151,6 @@ impl Exchange<'_> {
         };
         if is_baseline {
             pre_read.baseline = Some(read.clone());
-            pre_read.baseline_received = pre_read.received.clone();
             pre_read.early_bodies = std::mem::take(&mut pre_read.bodies);
         }
         pre_read.latest = Some(read);

@@ -28,9 +28,6 @@ const MIN_MENTIONED_VALUE: usize = 4;
 #[derive(Debug, Default)]
 pub(crate) struct PreRead {
     baseline: Option<Arc<Baseline>>,
-    /// The last object that was received and that of the baseline, if the expression of an operation has changed them.
-    received: Option<Json>,
-    baseline_received: Option<Json>,
     /// If an expression takes the response of the read, the bodies that may have the object: until the baseline, and since.
     early_bodies: Vec<Vec<u8>>,
     bodies: Vec<Vec<u8>>,

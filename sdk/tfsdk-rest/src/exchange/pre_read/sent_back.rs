@@ -1,8 +1,7 @@
 //! What the gate has put into the bodies of one RPC, for the attempt after a rejection and the checks after the writes.
 
 use super::Omission;
-use crate::declaration::Operation;
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
 #[derive(Debug, Default)]
 pub(crate) struct SentBack {
@@ -16,25 +15,9 @@ pub(crate) struct SentBack {
     pub must_convert: BTreeSet<String>,
     /// The names and values of the unconfigured secrets that the main body has as they were read.
     pub secrets: BTreeSet<(String, String)>,
-    /// Whether a body has replaced the whole object.
-    pub has_full_body: bool,
-    /// By method and path, the names of all properties in the last body.
-    properties: BTreeMap<String, BTreeSet<String>>,
 }
 
 impl SentBack {
-    pub(crate) fn set_properties(&mut self, operation: &Operation, names: BTreeSet<String>) {
-        let key = format!("{} {}", operation.method.http(), operation.path);
-        self.properties.insert(key, names);
-    }
-
-    pub(crate) fn take_properties(&mut self) -> BTreeSet<String> {
-        std::mem::take(&mut self.properties)
-            .into_values()
-            .flatten()
-            .collect()
-    }
-
     /// Stops restoring the properties that the rejection names. Returns whether there were any. Converting a whole value
     /// loses more than leaving out one hidden property, so it comes second. It needs no evidence, because the mapping's `to`
     /// states it.

@@ -100,7 +100,6 @@ pub(super) async fn reset(
             with_values(declaration, &Value::Object(Default::default()), values);
         unplanned::warn_of_reset_on_destroy(
             declaration,
-            exchange,
             &only_reset_values,
             &before,
             &after,

@@ -7,7 +7,7 @@
 //! GET    {"name": "b", "owner": ""}      warns of `owner`
 //! ```
 
-use super::{AfterWrites, hidden_losses, losses};
+use super::{AfterWrites, losses};
 use crate::exchange::Exchange;
 use crate::resource::RestResource;
 use crate::wire::request::Decision;
@@ -27,6 +27,5 @@ pub(crate) async fn warn_of_erased(
         decision,
     };
     exchange.warn_of_rehashed(diagnostics);
-    Box::pin(hidden_losses::note_hidden_losses(rpc)).await;
     Box::pin(losses::warn_of_losses(rpc, diagnostics)).await;
 }

@@ -2,8 +2,7 @@
 //! with the object afterwards, and takes what was sent from the ledger. It sends no write. Each value gets one warning,
 //! so the functions pass on what is `named` already.
 //!
-//! An *address* leads to an attribute, as `rules.note`, and a *path* to a JSON property, as `rules/*/note`. A
-//! *conversion* is an expression in the mapping that turns a property into an attribute, and may hide a part of it.
+//! An *address* leads to an attribute, as `rules.note`, and a *path* to a JSON property, as `rules/*/note`.
 //!
 //! A *mask* is what a response has in place of a secret, such as `"****"`. An *unmanaged* property is one for which the
 //! resource has no argument.
@@ -15,14 +14,10 @@
 //! | Which checks run after the writes? | `erased` |
 //! | Does the new value of a property look like a reset? | `reset` |
 //! | Which other unmanaged properties, or elements of others, are lost? | `losses` |
-//! | What has changed in the parts of the object that a conversion hides? | `hidden_losses` |
-//! | Which of those changes have the writes caused? | `blame` |
 //! | What has become of the secrets that the plan did not change? | `resent_secrets` |
 
 pub(crate) mod after_failure;
-mod blame;
 pub(crate) mod erased;
-mod hidden_losses;
 pub(crate) mod losses;
 pub(crate) mod resent_secrets;
 pub(crate) mod reset;

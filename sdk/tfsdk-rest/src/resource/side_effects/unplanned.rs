@@ -4,19 +4,15 @@
 //! | Argument | Read before | Read after | Why no plan would show it |
 //! | --- | --- | --- | --- |
 //! | `color` | `"blue"` | `"red"` | It is not configured |
-//! | `size`, in whole GB | `1500` MB | `1000` MB | The conversion gives 1 for both |
 
-use crate::convergence::unplanned::{self, Converted, Sides, Unplanned};
+use crate::convergence::unplanned::{self, Sides, Unplanned};
 use crate::convergence::{observations, unconfigured};
 use crate::declaration::Resource;
-use crate::exchange::Exchange;
 use crate::resource::members::{self, adoption};
 use crate::resource::preserve::before;
 use crate::resource::state::settle::{Observed, Written};
-use crate::value::places;
 use crate::wire::request::Phase;
 use std::collections::BTreeSet;
-use tfsdk::value::json::Json;
 use tfsdk::{Diagnostics, Value};
 
 /// Runs after an accepted create or update, with the object that was `observed` afterwards. Skips the addresses that
@@ -27,19 +23,14 @@ pub(crate) fn warn_of_unplanned(
     mut named: BTreeSet<String>,
     diagnostics: &mut Diagnostics,
 ) {
-    let (exchange, content) = (written.exchange, written.content);
+    let exchange = written.exchange;
     let declaration = written.resource.declaration;
     let compared = &observed.compared;
     // Both depart from the plan: `similar` has the values that the server has only changed to a similar one.
     for difference in compared.differences.iter().chain(&compared.similar) {
         named.insert(observations::address(declaration, &difference.path));
     }
-    let mut changes = hidden_by_conversions(declaration, exchange);
-    if content.phase == Phase::Create {
-        // The plan of a create shows every configured value as new.
-        changes.retain(|address| !is_configured(declaration, content.config, address));
-    }
-    changes.extend(changed_arguments(written, &observed.stored));
+    let mut changes = changed_arguments(written, &observed.stored);
     changes.retain(|address| !named.iter().any(|outer| is_within(address, outer)));
     warn_of_each(changes, diagnostics);
     // This keeps `after_failure` from repeating the warnings.
@@ -84,7 +75,6 @@ fn changed_arguments(written: Written<'_>, after: &Value) -> Unplanned {
 /// the reset, and `before` and `after` are the reads around it.
 pub(crate) fn warn_of_reset_on_destroy(
     declaration: &'static Resource,
-    exchange: &Exchange<'_>,
     wanted: &Value,
     before: &Value,
     after: &Value,
@@ -92,63 +82,8 @@ pub(crate) fn warn_of_reset_on_destroy(
 ) {
     let mut not_reset = Vec::from_iter(before::readable_arguments(declaration));
     not_reset.retain(|argument| wanted.attribute(argument.name).is_none());
-    let mut changes = hidden_by_conversions(declaration, exchange);
-    changes.retain(|address| {
-        not_reset
-            .iter()
-            .any(|argument| is_within(address, argument.name))
-    });
-    changes.extend(unconfigured::find(
-        declaration.attributes,
-        &not_reset,
-        wanted,
-        before,
-        after,
-    ));
+    let changes = unconfigured::find(declaration.attributes, &not_reset, wanted, before, after);
     warn_of_each(changes, diagnostics);
-}
-
-/// The attributes whose raw JSON has changed between the baseline and the last response, while the converted one has not.
-pub(super) fn hidden_by_conversions(
-    declaration: &'static Resource,
-    exchange: &Exchange<'_>,
-) -> Unplanned {
-    let baseline = exchange.pre_read().baseline();
-    let (Some(before), Some(after)) = (baseline, exchange.last_captured()) else {
-        return Unplanned::new();
-    };
-    // Without hooks or expressions, there is no original beside the converted JSON, and nothing is hidden.
-    let Some(raw_after) = &after.original else {
-        return Unplanned::new();
-    };
-    let compare = |raw_before: &Json, raw_after: &Json| {
-        let before = Converted {
-            raw: raw_before,
-            json: &before.captured.json,
-        };
-        let after = Converted {
-            raw: raw_after,
-            json: &after.json,
-        };
-        unplanned::find_raw(declaration.attributes, before, after)
-    };
-    let mut changes = compare(before.raw(), raw_after);
-    // The mapping may also give an operation an expression for its whole response. That runs before the conversions of
-    // attributes, and may hide a change too. So its inputs are compared as well. Each is `None` if the operation has no
-    // such expression.
-    let [received_before, received_after] = exchange.pre_read().as_received();
-    if let Some(received_before) = &received_before {
-        changes.extend(compare(
-            received_before,
-            received_after.as_ref().unwrap_or(raw_after),
-        ));
-    }
-    changes
-}
-
-fn is_configured(declaration: &'static Resource, config: &Value, address: &str) -> bool {
-    let values = places::values(&places::chain(declaration.attributes, address), config);
-    !values.into_iter().all(Value::is_null)
 }
 
 fn is_within(address: &str, outer: &str) -> bool {

@@ -92,6 +92,7 @@ pub(super) async fn send_requests(
 
     let mut known = progress::known_after(update, &progress, &response.state);
     let has_changed_members = send_members(update, members, &mut known).await?;
+    exchange.ledger().mark_complete();
     // The response to the main request is outdated, or lacks the attributes of further reads, so `verify` must read.
     if has_changed_members || read::has_further_reads(declaration) {
         progress.returned = None;

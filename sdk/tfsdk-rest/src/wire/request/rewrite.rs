@@ -14,7 +14,7 @@ use crate::value::{places, pointer};
 use std::collections::{BTreeMap, BTreeSet};
 use tfsdk::value::json::Json;
 
-/// The values that go back as the server has them, by their pointers in the object.
+/// The values that go back as the server has them, by their pointers in the object. Null omits one.
 pub(crate) type StoredValues = BTreeMap<String, Json>;
 
 /// The hooks and expressions of one request.
@@ -129,6 +129,9 @@ impl Others<'_> {
         };
         let mut object = pointer::wrap(place, value);
         convert(rewrite, &mut object, place, &|_| false)?;
+        if !rewrite.is_beyond_attributes() {
+            object = rewrite.restored(&object, None).unwrap_or(object);
+        }
         let converted = object.pointer_mut(place).map(std::mem::take);
         Ok(converted.unwrap_or_default())
     }
@@ -163,6 +166,7 @@ fn convert_except(
             if is_due && is_within && done.insert(place.clone()) {
                 let value = match stored.remove(&place) {
                     None => rewrite.attribute(address, value)?,
+                    Some(Json::Null) => None,
                     unconverted => unconverted,
                 };
                 places::set(object, &place, value);

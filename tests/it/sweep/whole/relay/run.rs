@@ -12,6 +12,7 @@ use crate::sweep::whole::terraform::{Change, Configuration, Outcome, Setup, Sign
 use fake_api::FakeApi;
 use serde_json::{Value as Json, json};
 use std::collections::BTreeSet;
+use tfsdk_rest::observe::Stop;
 
 const ADDRESS: &str = "acme_relay.main";
 
@@ -67,7 +68,7 @@ impl Script {
             run.shape.conversion = Conversion::None;
         }
         run.generate()?;
-        if run.take(create).await?.has_stopped_for_secret() {
+        if needs_other_configuration(&run.take(create).await?) {
             return Ok(());
         }
         run.terraform.has_warned = false;
@@ -76,13 +77,16 @@ impl Script {
             run.generate()?;
         }
         for step in updates {
-            // Only another configuration gets past that.
-            if run.take(step).await?.has_stopped_for_secret() {
+            if needs_other_configuration(&run.take(step).await?) {
                 return Ok(());
             }
         }
         run.settle().await
     }
+}
+
+fn needs_other_configuration(outcome: &Outcome) -> bool {
+    outcome.has_stopped_for_secret() || outcome.stops.contains(&Stop::LossyConversion)
 }
 
 fn side_of_plan(outcome: &Outcome, side: fn(&Change) -> &Json) -> Values {
@@ -181,6 +185,9 @@ impl<'a> Run<'a> {
                 Kind::NeedlessStop,
                 || outcome.text(),
             )?;
+        } else if outcome.stops.contains(&Stop::LossyConversion) {
+            let has_cause = self.has_value_in_unknown_form(&before, &outcome);
+            require(has_cause, Kind::NeedlessStop, || outcome.text())?;
         } else if outcome.has_stopped_for_change() {
             let has_cause = !step.race.is_empty()
                 || matches!(step.trouble, Some(Trouble::Stale(_) | Trouble::Lag(_)));
@@ -216,6 +223,23 @@ impl<'a> Run<'a> {
             || is_first
     }
 
+    /// Whether the error names a stored value that has only a `to`, and that the configuration does not decide.
+    fn has_value_in_unknown_form(&self, stored: &Values, outcome: &Outcome) -> bool {
+        let configured = Values::of(&self.wanted);
+        let is_one_way = |path: &str| {
+            if is_secret(path) {
+                self.shape.has(Feature::EncodedSecrets) && self.shape.secrets == Secrets::Returned
+            } else {
+                self.shape.conversion == Conversion::OneWay
+            }
+        };
+        let is_left_alone =
+            |path: &str| !configured.has(path) || self.script.ignored.contains(&argument(path));
+        stored
+            .paths()
+            .any(|path| outcome.names(last_name(path)) && is_one_way(path) && is_left_alone(path))
+    }
+
     /// Whether the error is that of a server which has reset a value, and may have done so with a secret.
     fn may_report_reset(&self, outcome: &Outcome) -> bool {
         self.shape.has(Feature::ResetsFilters) && outcome.names("password")
@@ -248,7 +272,7 @@ impl<'a> Run<'a> {
         let last = self.script.steps.last().unwrap();
         let is_disturbed = last.trouble.is_some() || !last.race.is_empty();
         let mut outcome = self.take(&Step::default()).await?;
-        if outcome.has_stopped_for_secret() {
+        if needs_other_configuration(&outcome) {
             return Ok(());
         }
         if outcome.has_changes && is_disturbed {
