@@ -5,7 +5,7 @@ use crate::declaration::{self, Attribute, Lookup, Operation, Presence};
 use crate::exchange::elements::{Elements, Found};
 use crate::exchange::lookup::Asker;
 use crate::exchange::{Exchange, Reply, check_types, further_reads};
-use crate::failure::Failure;
+use crate::failure::{Failure, Warning};
 use crate::hooks::{Known, Owner};
 use crate::schema::{self, Sets};
 use crate::value::{Weight, computed_object, decode_value, nothing, pointer, with_defaults};
@@ -197,13 +197,14 @@ impl RestDataSource {
                 let mut elements = Elements::new(&exchange, read, &arguments, Some(content))?;
                 let found = self.read_all(&exchange, &mut elements).await?;
                 if let Some(unread) = elements.unread() {
-                    response.diagnostics.attribute_warning(
+                    Warning::IncompleteRead.report_at(
                         AttributePath::root().attribute(name),
                         "Incomplete list",
                         format!(
                             "{unread} `{name}` is incomplete. Narrow the search with the data \
                              source's arguments."
                         ),
+                        &mut response.diagnostics,
                     );
                 }
                 BTreeMap::from([(name.to_owned(), found)])

@@ -8,7 +8,7 @@ mod tests;
 use crate::client::{Client, parameters};
 use crate::declaration::{self, Operation};
 use crate::exchange::{Accepted, Exchange, Reply, check_types};
-use crate::failure::Failure;
+use crate::failure::{Failure, Warning};
 use crate::hooks::Checked;
 use crate::private_state::Record;
 use crate::schema;
@@ -157,12 +157,13 @@ impl RestEphemeral {
             && expiry::end(expires, &known, now).is_some_and(|end| end <= now)
         {
             let call = &accepted.call;
-            response.diagnostics.warning(
+            Warning::Unusable.report(
                 format!("{} has already expired", declaration.type_name),
                 format!(
                     "{call} returned an expiry time in the past. Check this machine's clock and \
                      the lifetime that the API grants."
                 ),
+                &mut response.diagnostics,
             );
         }
         private::record(declaration, &known).save(&Record::default(), &mut response.private);

@@ -9,6 +9,7 @@ use crate::wire::request::{Decision, Phase, RewrittenSecrets};
 use std::collections::BTreeSet;
 use std::sync::MutexGuard;
 use tfsdk::Value;
+use tfsdk::log::Level;
 use tfsdk::value::json::Json;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -128,6 +129,12 @@ impl Exchange<'_> {
             self.client
                 .report_adaptation(self.context, resource.type_name, adaptation);
         }
+    }
+
+    /// Logs an observation that needs no diagnostic. `message` may name attributes, but must have no value.
+    pub(crate) fn log(&self, message: &str) {
+        let entry = self.context.logger().at(Level::Info);
+        entry.emit(&self.secrets.mask(message));
     }
 
     /// The adaptations of the write that was just sent, for its [`Entry`].

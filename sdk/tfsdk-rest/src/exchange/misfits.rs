@@ -4,7 +4,7 @@
 use super::Exchange;
 use crate::convergence::observations::Case;
 use crate::declaration::Resource;
-use crate::failure::{Failure, Observation, paragraph};
+use crate::failure::{Failure, Observation, Warning, paragraph};
 use crate::value::{Misfit, Weight};
 use crate::wire::response::Decoded;
 use tfsdk::{AttributePath, Diagnostics, Value};
@@ -67,21 +67,23 @@ impl Exchange<'_> {
         });
         let text = misfit.describe(&self.secrets);
         match misfit.weight {
-            Weight::OtherVariant => diagnostics.warning(
+            Weight::OtherVariant => Warning::UnreadableValue.report(
                 "Unknown variant in the response",
                 format!(
                     "{text} The provider reads the value as null. An update leaves it as it is, unless \
                      its plan changes the value or the list that has it. To manage the value, upgrade the provider, or \
                      ask its maintainer to support this variant."
                 ),
+                diagnostics,
             ),
-            Weight::Computed | Weight::Wrong => diagnostics.warning(
+            Weight::Computed | Weight::Wrong => Warning::UnreadableValue.report(
                 "Unexpected type in the response",
                 format!(
                     "{text} The provider cannot read this value and treats it as null; other \
                      attributes are not affected. Do not rely on it in the configuration. \
                      {UPGRADE}{line}"
                 ),
+                diagnostics,
             ),
         }
     }

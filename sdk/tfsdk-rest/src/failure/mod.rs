@@ -1,17 +1,19 @@
 //! [`Failure`], the error type of this crate: what went wrong, and what the user and the maintainer can do.
 //!
 //! `advice` has the mapping lines that a failure suggests, `rejection` the message of its error response, `not_found`
-//! what is needed to check a 404, and `stop` the reasons for not sending a write.
+//! what is needed to check a 404, `stop` the reasons for not sending a write, and `warning` the kinds of warnings.
 
 mod advice;
 mod not_found;
 mod rejection;
 mod stop;
+mod warning;
 
 pub(crate) use advice::{Lookup, Observation, Place, Trait, paragraph};
 pub(crate) use not_found::{ErrorBody, NotFound};
 pub(crate) use rejection::Rejection;
 pub use stop::Stop;
+pub(crate) use warning::Warning;
 
 use std::fmt;
 use std::sync::Arc;

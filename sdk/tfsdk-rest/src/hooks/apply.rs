@@ -3,7 +3,7 @@
 use super::site::Site;
 use super::{Known, Outcome, Owner, Planning};
 use crate::declaration::Resource;
-use crate::failure::Failure;
+use crate::failure::{Failure, Warning};
 use tfsdk::Diagnostics;
 use tfsdk::resource::{ModifyPlanRequest, ModifyPlanResponse};
 
@@ -37,12 +37,13 @@ pub(crate) fn deleted(resource: &Resource, known: Known<'_>, diagnostics: &mut D
     let hook = resource.hooks.and_then(|hooks| hooks.after_delete);
     let site = Site::of_resource(resource.type_name, "after_delete");
     if let Some(Err(why)) = hook.map(|hook| site.run(|| hook(known))) {
-        diagnostics.warning(
+        Warning::LeftBehind.report(
             "Object deleted, but cleanup failed",
             format!(
                 "The provider's hook `after_delete` failed: {why}\n\nThe object itself is \
                  deleted. Check the API for anything that it left behind."
             ),
+            diagnostics,
         );
     }
 }

@@ -17,7 +17,7 @@ use crate::client::{Client, Limit, Limits, Settings};
 use crate::data_source::RestDataSourceType;
 use crate::declaration::{self, Custom};
 use crate::ephemeral::RestEphemeralType;
-use crate::failure::Failure;
+use crate::failure::{Failure, Warning};
 use crate::resource::list_resource::{self, ListedObjects};
 use crate::resource::wrappers;
 use crate::resource::wrappers::keyed_maps::DataSourceWithMapsType;
@@ -300,7 +300,7 @@ impl Provider for RestProvider {
         if let Ok(connections) = &settings.connections {
             secrets.extend(&connections.secrets);
             if let Some(name) = connections.unchecked {
-                diagnostics.attribute_warning(
+                Warning::ProviderSetting.report_at(
                     AttributePath::root().attribute(name),
                     "TLS certificate verification is disabled",
                     format!(
@@ -308,6 +308,7 @@ impl Provider for RestProvider {
                          alter requests, including credentials. Configure the API's CA \
                          certificate instead."
                     ),
+                    diagnostics,
                 );
             }
         }

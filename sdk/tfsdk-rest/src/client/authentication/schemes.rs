@@ -10,7 +10,7 @@ use super::{Credentials, Environment, TokenSource, fixed, login, unsent};
 use crate::client::servers::Servers;
 use crate::declaration::OidcFlow;
 use crate::declaration::{Authentication, Flow, Provider, Signing};
-use crate::failure::Failure;
+use crate::failure::{Failure, Warning};
 use crate::value::secrets::Secrets;
 use std::sync::Arc;
 use tfsdk::{Diagnostics, Value};
@@ -182,7 +182,11 @@ impl Authenticator {
         let (name, variable) = first.parameters.first()?.source;
         let message = |name| format!("`{name}` is set, but {text}. {advice}.");
         if first.place != Place::Block {
-            warnings.warning("A credential is not used", message(variable));
+            Warning::ProviderSetting.report(
+                "A credential is not used",
+                message(variable),
+                warnings,
+            );
         }
         (first.place == Place::Block).then(|| Failure::of_attribute(name, message(name)))
     }

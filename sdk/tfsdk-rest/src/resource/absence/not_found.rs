@@ -13,7 +13,7 @@ use super::{Existence, proxy};
 use crate::declaration::{Operation, Resource};
 use crate::exchange::origin::Wording;
 use crate::exchange::{Exchange, Retries};
-use crate::failure::{Failure, NotFound, Observation};
+use crate::failure::{Failure, NotFound, Observation, Warning};
 use crate::resource::identity::evidence::WHOLE_BODY;
 use crate::resource::identity::place::place;
 use crate::resource::lookup::in_list::{self, Listed, Listing};
@@ -186,9 +186,10 @@ impl Unfound<'_> {
                  is really gone, remove it with `terraform state rm`.",
             )
             .suggest(declaration.type_name, observation);
-        diagnostics.warning(
+        Warning::IncompleteRead.report(
             format!("{} was not refreshed", declaration.type_name),
             failure.to_string(),
+            diagnostics,
         );
         Ok(Existence::Listed)
     }

@@ -14,7 +14,7 @@ use super::endpoint;
 use crate::declaration::{Method, Operation, Resource, Safeguard};
 use crate::exchange::Exchange;
 use crate::exchange::origin::{Wording, ancestors};
-use crate::failure::{Failure, NotFound};
+use crate::failure::{Failure, NotFound, Warning};
 use crate::resource::lookup::in_list;
 use crate::resource::plan::provider_defaults;
 use crate::resource::{RestResource, import};
@@ -127,9 +127,10 @@ pub(super) fn check_web_page(
         );
         return Err(failure.for_maintainer(OWN_404_ADVICE));
     }
-    diagnostics.warning(
+    Warning::Waived.report(
         format!("{type_name} counts as deleted"),
         format!("{doubt}, and the object was removed from the state. If it still exists, import it again."),
+        diagnostics,
     );
     Ok(true)
 }

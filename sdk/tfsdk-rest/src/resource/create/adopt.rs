@@ -11,7 +11,7 @@
 use crate::convergence::{Against, compare, hide_unconfigured};
 use crate::declaration::{OnConflict, Resource};
 use crate::exchange::{Exchange, check_types};
-use crate::failure::Failure;
+use crate::failure::{Failure, Warning};
 use crate::resource::members::adoption;
 use crate::resource::ownership::shared_collections;
 use crate::resource::update::{self, Occasion};
@@ -88,7 +88,7 @@ pub(super) async fn adopt_existing(
         ))
     })?;
 
-    response.diagnostics.warning(
+    Warning::Adopted.report(
         format!("{} was adopted instead of created", declaration.type_name),
         format!(
             "The object{shown_ids} already existed, and the provider updated it to match the \
@@ -96,6 +96,7 @@ pub(super) async fn adopt_existing(
              `terraform state rm`, and change or remove the resource block.",
             delete::describe_destroy(declaration)
         ),
+        &mut response.diagnostics,
     );
     response.created(updated.state);
     Ok(Adoption::Done)

@@ -20,7 +20,7 @@ use super::RestResource;
 use super::concurrency::lock;
 use super::identity::instances;
 use crate::declaration::{OnDestroy, Resource};
-use crate::failure::Failure;
+use crate::failure::{Failure, Warning};
 use crate::value::put;
 use tfsdk::Value;
 use tfsdk::resource::{DeleteRequest, DeleteResponse};
@@ -63,11 +63,12 @@ pub(super) async fn delete_object(
         }
         (OnDestroy::Forget, _) => {
             let type_name = declaration.type_name;
-            diagnostics.warning(
+            Warning::LeftBehind.report(
                 format!("{type_name} was removed from the state, not deleted"),
                 "The provider does not delete objects of this resource type. The object \
                  still exists in the API, and Terraform no longer manages it. If you no \
                  longer need it, remove it outside Terraform.",
+                diagnostics,
             );
             Ok(())
         }

@@ -3,7 +3,7 @@
 use crate::declaration::Attribute;
 use crate::exchange::Exchange;
 use crate::exchange::poll::WaitFailure;
-use crate::failure::Failure;
+use crate::failure::{Failure, Warning};
 use crate::resource::update::shown;
 use crate::resource::write::acceptance;
 use crate::resource::{RestResource, read};
@@ -43,7 +43,11 @@ pub(super) async fn read_back(
     let names = names.join("`, `");
     let what = format!("The API accepted the reset, but still returns the old value of `{names}`.");
     if exchange.client.is_inspected() {
-        diagnostics.warning(format!("The destroy has not reset `{names}`"), what);
+        Warning::Waived.report(
+            format!("The destroy has not reset `{names}`"),
+            what,
+            diagnostics,
+        );
         return Ok(Some(after));
     }
     Err(Failure::of_attribute(first, what)

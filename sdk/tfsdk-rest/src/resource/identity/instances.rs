@@ -19,6 +19,7 @@
 use super::object_key::{has_parameter_for, object_key};
 use crate::client::Client;
 use crate::declaration::{OnDestroy, Resource};
+use crate::failure::Warning;
 use crate::private_state::Private;
 use crate::resource::RestResource;
 use crate::resource::absence::{anonymous, endpoint};
@@ -143,9 +144,10 @@ fn destroy_removes_elements(declaration: &'static Resource, name: &str) -> bool 
 }
 
 pub(crate) fn warn_of_takeover(declaration: &'static Resource, diagnostics: &mut Diagnostics) {
-    diagnostics.warning(
+    Warning::LeftBehind.report(
         format!("{} was not destroyed", declaration.type_name),
         "A create in this run has returned the same object, which the new instance now manages. To replace \
          the object itself, remove `create_before_destroy` or give the new object another name.",
+        diagnostics,
     );
 }

@@ -9,6 +9,7 @@
 use super::likeness::Likeness;
 use crate::declaration::{Form, Presence, Resource};
 use crate::exchange::Exchange;
+use crate::failure::Warning;
 use crate::resource::identity;
 use crate::value::time::creation_time;
 use crate::value::{at, declared, format};
@@ -40,12 +41,13 @@ pub(crate) fn warn_of_reused_id(
     prior: &Value,
     diagnostics: &mut Diagnostics,
 ) {
-    diagnostics.warning(
+    Warning::Gone.report(
         format!("{} counts as deleted", declaration.type_name),
         format!(
             "The object with its ID{} was created later and has other values, so the API has reused the ID. The \
              resource was removed from the state. If it is the same object, import it before you apply.",
             identity::shown_ids(declaration, exchange, prior)
         ),
+        diagnostics,
     );
 }

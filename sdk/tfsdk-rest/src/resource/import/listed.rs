@@ -12,6 +12,7 @@
 //! ```
 
 use crate::convergence::plan::changes_only_computed;
+use crate::failure::Warning;
 use crate::private_state::Record;
 use crate::resource::RestResource;
 use crate::resource::ownership::shared_collections;
@@ -58,12 +59,13 @@ pub(crate) fn plan_unlisted_imports(
                 at(prior, address).clone(),
             );
         } else if !is_empty(at(prior, address)) {
-            response.diagnostics.warning(
+            Warning::PlannedLoss.report(
                 format!("A replacement would not keep `{address}`"),
                 format!(
                     "The imported object has `{address}`, which only a create can set and the configuration lacks. \
                      Configure it with the value that this plan shows."
                 ),
+                &mut response.diagnostics,
             );
         }
     }

@@ -3,7 +3,7 @@
 use super::{ListedObjects, RestListResource};
 use crate::client::parameters;
 use crate::exchange::elements::{Elements, Found};
-use crate::failure::Failure;
+use crate::failure::{Failure, Warning};
 use crate::hooks::Known;
 use crate::resource::lookup::in_list::in_path;
 use crate::wire::request::check_filters;
@@ -78,7 +78,7 @@ impl RestListResource {
         // `unread` explains why part of the list could not be read.
         if let Some(unread) = elements.unread() {
             let mut diagnostics = Diagnostics::new();
-            diagnostics.warning("Incomplete list", unread);
+            Warning::IncompleteRead.report("Incomplete list", unread, &mut diagnostics);
             let _ = results.report(diagnostics).await;
         }
         first_failure.map_or(Ok(()), Err)

@@ -14,6 +14,7 @@ use super::list::{self, List};
 use crate::convergence::plan::changes_only_computed;
 use crate::convergence::removal;
 use crate::declaration::{Attribute, Kind, Resource};
+use crate::failure::Warning;
 use crate::private_state::Record;
 use crate::value::{collection, elements, member, put};
 use std::collections::BTreeMap;
@@ -156,7 +157,12 @@ impl List {
                 "No request can change `{address}` of `{path}`, so the apply removes the element and adds it \
                  again{condition}. The API may delete what it holds."
             );
-            diagnostics.attribute_warning(path, "The plan replaces an element", detail);
+            Warning::PlannedLoss.report_at(
+                path,
+                "The plan replaces an element",
+                detail,
+                diagnostics,
+            );
         }
         collection(&self.attribute.kind, planned)
     }

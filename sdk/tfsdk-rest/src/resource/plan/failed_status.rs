@@ -8,7 +8,7 @@
 //! | `status = "failed"`, and a wait lists that value under `done` | No |
 
 use crate::declaration::{Presence, Resource, Sign};
-use crate::failure::{Observation, paragraph};
+use crate::failure::{Observation, Warning, paragraph};
 use crate::value::plain_text::one_line;
 use crate::value::{at, declared};
 use tfsdk::{Diagnostics, Value};
@@ -39,13 +39,14 @@ pub(crate) fn warn_of_failed_status(
     // new one.
     let is_lapsed = is_listed(&value.to_lowercase(), LAPSED) && binding.soft_delete.is_none();
     let observed = is_lapsed.then(|| Observation::Lapsed([name.to_owned(), value.clone()]));
-    diagnostics.warning(
+    Warning::Unusable.report(
         format!("{type_name} has a status of failure"),
         format!(
             "Its `{name}` is {value:?}. To create the object again, run `terraform apply -replace=ADDRESS`. If it is \
              no longer needed, remove it from the configuration.{}",
             paragraph(type_name, observed.as_ref())
         ),
+        diagnostics,
     );
 }
 

@@ -5,6 +5,7 @@
 //! and if there are none, the refresh takes an argument out of the state.
 
 use crate::declaration::{Attribute, Presence, Resource};
+use crate::failure::Warning;
 use crate::private_state::Record;
 use crate::value::{member, put};
 use crate::wire;
@@ -32,17 +33,19 @@ pub(crate) fn plan_replacement(
         false => "The plan replaces it.",
     };
     if record.is_half_deleted {
-        return response.diagnostics.warning(
+        return Warning::Unfinished.report(
             format!("The destroy of {} is incomplete", declaration.type_name),
             format!("The object was deleted, but a request after that has failed. {remedy}"),
+            &mut response.diagnostics,
         );
     }
-    response.diagnostics.warning(
+    Warning::Unfinished.report(
         format!("The creation of {} has failed", declaration.type_name),
         format!(
             "The API reported the failure after Terraform had stopped waiting, so the object may be incomplete. \
              {remedy} To keep it, remove it with `terraform state rm`, and import it."
         ),
+        &mut response.diagnostics,
     );
 }
 

@@ -11,7 +11,7 @@
 
 use crate::convergence::{create_only, substitutes, unconfigured_changes};
 use crate::declaration::{Attribute, Resource};
-use crate::failure::FOR_MAINTAINER;
+use crate::failure::{FOR_MAINTAINER, Warning};
 use crate::private_state::Record;
 use crate::resource::RestResource;
 use crate::value::places;
@@ -29,12 +29,13 @@ pub(crate) fn warn_of_unapplied(
 ) {
     let (attributes, prior) = (declaration.attributes, request.prior);
     for address in create_only::removed(attributes, &record.create_only, request.config, prior) {
-        response.diagnostics.warning(
+        Warning::StateOnly.report(
             "A removed value stays in the API",
             format!(
                 "`{address}` is no longer configured, but only a create can set it, so the object keeps its value. \
                  Configure it again, or replace the object with `terraform apply -replace`."
             ),
+            &mut response.diagnostics,
         );
     }
     for address in substitutes::recorded(attributes, &record.memory, prior, &response.plan) {
@@ -54,7 +55,7 @@ pub(super) fn warn_of_unused_updates(resource: &RestResource, response: &mut Mod
     let Some(operations) = resource.declaration.binding.unused_updates else {
         return;
     };
-    response.diagnostics.warning(
+    Warning::PlannedLoss.report(
         format!("{} may not need to be replaced", resource.declaration.type_name),
         format!(
             "The plan destroys the object, although the API may be able to update it: the provider does not use {}. To \
@@ -62,6 +63,7 @@ pub(super) fn warn_of_unused_updates(resource: &RestResource, response: &mut Mod
              reason. Name the operation under `update` or `then` in the mapping, or list it under `ignore`.",
             one_line(operations, 300)
         ),
+        &mut response.diagnostics,
     );
 }
 
@@ -93,13 +95,14 @@ pub(super) fn warn_of_resets(
     if !secrets.is_empty() {
         summary += &format!(", and erases `{}`", secrets.join("`, `"));
     }
-    response.diagnostics.warning(
+    Warning::PlannedLoss.report(
         summary,
         format!(
             "The configuration does not set `{}`, so the apply resets what the object has there. These may be the \
              API's own defaults. To keep a value, configure it or add it to `ignore_changes`.",
             names.join("`, `")
         ),
+        &mut response.diagnostics,
     );
 }
 

@@ -11,7 +11,7 @@
 
 use super::update_identity;
 use crate::convergence::{hide_added, make_configurable, record_imported_defaults, takeover};
-use crate::failure::Failure;
+use crate::failure::{Failure, Warning};
 use crate::resource::lookup::occupant;
 use crate::resource::plan::{half_made, provider_defaults};
 use crate::resource::state::applied;
@@ -84,9 +84,10 @@ fn report_import(
         }
         // Terraform adds an error of its own, which cannot name the format.
         Ok(()) => {
-            return response.diagnostics.warning(
+            return Warning::Gone.report(
                 format!("No {} to import", resource.declaration.type_name),
                 format!("The API has no object with this ID. {advice}"),
+                &mut response.diagnostics,
             );
         }
     };

@@ -10,7 +10,7 @@
 use super::settle;
 use crate::convergence::findings::Significance;
 use crate::convergence::{Memory, WriteValues, compare_first_write};
-use crate::failure::Failure;
+use crate::failure::{Failure, Warning};
 use crate::resource::members::{self, PendingMembers};
 use crate::resource::write::{self, FollowUp};
 use crate::resource::{RestResource, identity};
@@ -66,10 +66,11 @@ pub(crate) fn warn_of_unconfirmed(
 ) {
     Arc::make_mut(&mut resource.private.get().memory).mark_missed_write();
     let type_name = resource.declaration.type_name;
-    diagnostics.warning(
+    Warning::Interrupted.report(
         format!("{type_name} was {done}, but not read back"),
         "Terraform was interrupted after the API had accepted every request. The state has the \
          planned values, and the next plan reads the object and shows any difference.",
+        diagnostics,
     );
 }
 

@@ -12,6 +12,7 @@
 use crate::convergence::findings::Mismatch;
 use crate::convergence::{Difference, observations};
 use crate::declaration::{Attribute, Clear, Presence};
+use crate::failure::Warning;
 use crate::resource::RestResource;
 use crate::resource::state::settle::Written;
 use crate::resource::write::{self, DESCEND, SKIP_MEMBERS, check};
@@ -109,9 +110,10 @@ pub(crate) fn warn_of_unconfirmed_values(
         } else {
             "The next update of this object clears it. Only a partial one spares a value under `ignore_changes`."
         };
-        diagnostics.warning(
+        Warning::Unfinished.report(
             "The API may have another value than the state",
             format!("`{address}` {problem}, and no read shows it. {remedy}"),
+            diagnostics,
         );
     }
 }

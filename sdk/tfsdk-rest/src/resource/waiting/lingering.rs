@@ -17,7 +17,7 @@ use super::deletion_status::{read_deletion, time_left};
 use crate::client::deletions::Deleted;
 use crate::declaration::Resource;
 use crate::exchange::{Exchange, Retries};
-use crate::failure::{Failure, Observation};
+use crate::failure::{Failure, Observation, Warning};
 use crate::resource::lookup::in_list::{self, Listed};
 use crate::resource::lookup::occupant;
 use crate::schema::timeouts::LIMIT;
@@ -118,7 +118,7 @@ async fn poll_until_gone(
             "{} can still be read after its deletion",
             declaration.type_name
         );
-        diagnostics.warning(summary, STILL_READ);
+        Warning::Waived.report(summary, STILL_READ, diagnostics);
         return Ok(());
     }
     if exchange.context.is_cancelled() && !exchange.context.is_overdue() {

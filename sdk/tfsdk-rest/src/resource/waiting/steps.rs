@@ -14,7 +14,7 @@ use crate::convergence::{Against, compare};
 use crate::declaration::Resource;
 use crate::exchange::Exchange;
 use crate::exchange::poll::WaitFailure;
-use crate::failure::Failure;
+use crate::failure::{Failure, Warning};
 use crate::private_state::Underway;
 use crate::resource::state::settle;
 use crate::resource::{RestResource, read, waiting};
@@ -144,10 +144,11 @@ fn warn_of_interrupted_wait(
     diagnostics: &mut Diagnostics,
 ) {
     let name = declaration.type_name;
-    diagnostics.warning(
+    Warning::Interrupted.report(
         format!("{name} is still being {done}"),
         "Terraform was interrupted, so the provider stopped waiting. The operation continues \
          in the API, and the next plan or apply waits for it to finish. Run Terraform again \
          to continue.",
+        diagnostics,
     );
 }

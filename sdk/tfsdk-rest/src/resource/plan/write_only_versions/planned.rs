@@ -16,6 +16,7 @@
 use super::{can_clear, digest_input, path};
 use crate::convergence::observations::chain;
 use crate::declaration::Resource;
+use crate::failure::Warning;
 use crate::private_state::Record;
 use crate::resource::RestResource;
 use crate::resource::write::{self, warn_of_fixed};
@@ -207,7 +208,11 @@ fn warn_of_tracking(secret: &str, diagnostics: &mut Diagnostics) {
         "The provider cannot tell whether `{secret}` has changed, and takes the object to have the configured \
          value. From now on, a change replaces the object."
     );
-    diagnostics.warning("A write-only value is tracked from now on", detail);
+    Warning::StateOnly.report(
+        "A write-only value is tracked from now on",
+        detail,
+        diagnostics,
+    );
 }
 
 fn warn_of_no_tracking(secret: &str, version: &str, diagnostics: &mut Diagnostics) {
@@ -215,7 +220,7 @@ fn warn_of_no_tracking(secret: &str, version: &str, diagnostics: &mut Diagnostic
         "No plan notices a change of `{secret}`, which the import could not read. Set `{version}`, and raise \
          it to replace the object with a new value."
     );
-    diagnostics.warning("A write-only value is not tracked", detail);
+    Warning::StateOnly.report("A write-only value is not tracked", detail, diagnostics);
 }
 
 /// Whether the secret at `address` belongs to another variant of a union than the one that `plan` selects.

@@ -143,6 +143,10 @@ fn report_and_save(
     for difference in differences.iter().chain(&not_reset).chain(&similar) {
         let Some(severity) = differences::severity(written, difference, &observed.stored, misfits)
         else {
+            let path = &difference.path;
+            written
+                .exchange
+                .log(&format!("accepted the API's value for `{path}`"));
             continue;
         };
         has_failed |= severity == Severity::Error;

@@ -9,6 +9,7 @@
 use super::FollowUp;
 use crate::declaration::{Attribute, Resource};
 use crate::exchange::Exchange;
+use crate::failure::Warning;
 use crate::private_state::Record;
 use crate::resource::update::decide;
 use crate::resource::{RestResource, switches, write};
@@ -87,12 +88,13 @@ pub(crate) fn hide_resent(resource: &RestResource, state: &mut Value) {
 /// Explains the diff in a plan.
 pub(crate) fn warn_of_unfinished_update(record: &Record, diagnostics: &mut Diagnostics) {
     if let Some(name) = &record.resend {
-        diagnostics.warning(
+        Warning::Unfinished.report(
             "The last update is incomplete",
             format!(
                 "A request that must follow it has not succeeded, and the next update sends that again. Until then, \
                  the state has null for `{name}`."
             ),
+            diagnostics,
         );
     }
 }
