@@ -7,6 +7,7 @@ use crate::value::time;
 use percent_encoding::percent_decode_str;
 use std::time::UNIX_EPOCH;
 use tfsdk::Value;
+use tfsdk::custom::TextKind;
 
 /// Whether both strings are one value in a format that their syntax leaves no doubt about.
 pub(crate) fn is_certainly_same(left: &str, right: &str) -> bool {
@@ -21,16 +22,23 @@ pub(crate) fn is_certainly_same(left: &str, right: &str) -> bool {
     let document = |text| {
         json_text::parse_document(text).map(|json| json_text::canonical(json, Equality::Json))
     };
-    // `500m` may be minutes or metres, and `Gi` is only ever a quantity.
-    let has_binary_unit = |text: &str| text.trim_end_matches('B').ends_with('i');
-    let is_binary = pair.into_iter().any(has_binary_unit);
+    // Without a unit, `3.1` and `3.10` may be versions.
+    let has_unit = pair
+        .into_iter()
+        .any(|text| text.trim_end_matches('B').ends_with(char::is_alphabetic));
     let agree_in = |form| agree(pair, |text| in_form(form, text));
     UNAMBIGUOUS.into_iter().any(agree_in)
         || agree(pair, duration)
         || agree(pair, document)
         || agree(pair, public_key)
         || is_same_pem(pair)
-        || is_binary && agree(pair, quantity)
+        || has_unit && agree(pair, quantity)
+        || has_unit && agree(pair, |text| duration(text).or_else(|| clock_duration(text)))
+        || agree(pair, time_of_day)
+        || agree(pair, date_and_time)
+        || agree(pair, host_name)
+        || agree(pair, whole_number)
+        || agree(pair, colour)
         || left.contains("://") && agree_in(Form::Url)
 }
 
@@ -59,7 +67,7 @@ pub(crate) fn cased_parts(text: &str) -> Vec<String> {
     text.split_whitespace().filter_map(cased).collect()
 }
 
-/// Whether they are one value if a missing unit is seconds, a missing zone UTC, or a suffix a decimal one.
+/// Whether they are one value if a missing unit is seconds, a missing zone UTC, or digits are a number.
 pub(crate) fn is_possibly_same(left: &str, right: &str) -> bool {
     let second = |text| {
         let since = time::loose_moment(text)?.duration_since(UNIX_EPOCH);
@@ -86,6 +94,73 @@ fn duration(text: &str) -> Option<Value> {
     match text.strip_suffix(['d', 'w']).map(str::parse::<u32>) {
         Some(Ok(_)) => in_form(Form::Duration, &format!("P{}", text.to_uppercase())),
         _ => in_form(Form::Duration, text).filter(|_| text.ends_with(char::is_alphabetic)),
+    }
+}
+
+/// `01:30:00` as a duration.
+fn clock_duration(text: &str) -> Option<Value> {
+    let (hours, rest) = text.split_once(':')?;
+    let (minutes, seconds) = rest.split_once(':')?;
+    in_form(Form::Duration, &format!("PT{hours}H{minutes}M{seconds}S"))
+}
+
+/// `9:30` as `09:30:00`, and its zone if it has one.
+fn time_of_day(text: &str) -> Option<String> {
+    date_and_time(&format!("2000-01-01T{text}"))
+}
+
+/// A timestamp that may lack its seconds or its zone. One without a zone equals only another such.
+fn date_and_time(text: &str) -> Option<String> {
+    let (date, time) = text.split_once(['T', ' '])?;
+    let (clock, zone) = time.split_at(time.find(['Z', '+', '-']).unwrap_or(time.len()));
+    let (hours, rest) = clock.split_once(':')?;
+    let seconds = if rest.contains(':') { "" } else { ":00" };
+    let (prefix, zone) = if zone.is_empty() {
+        ("local ", "Z")
+    } else {
+        ("", zone)
+    };
+    let whole = format!("{date}T{hours:0>2}:{rest}{seconds}{zone}");
+    Some(format!(
+        "{prefix}{}",
+        TextKind::Timestamp.canonical(&whole)?
+    ))
+}
+
+/// A DNS name of several labels, without its final dot. Numbers may precede it, as in `10 mail.example.com`.
+fn host_name(text: &str) -> Option<String> {
+    let text = text.strip_suffix('.').unwrap_or(text);
+    let (numbers, name) = text.rsplit_once(' ').unwrap_or(("", text));
+    let (_, top_level) = name.rsplit_once('.')?;
+    let is_label = |label: &str| {
+        !label.is_empty()
+            && label
+                .chars()
+                .all(|sign| sign.is_ascii_alphanumeric() || "-_*".contains(sign))
+    };
+    let is_name = name.split('.').all(is_label)
+        && top_level.starts_with(char::is_alphabetic)
+        && numbers
+            .chars()
+            .all(|sign| sign.is_ascii_digit() || sign == ' ');
+    is_name.then(|| text.to_ascii_lowercase())
+}
+
+/// `10` for `10.00`, which is the same amount and the same version.
+fn whole_number(text: &str) -> Option<&str> {
+    let (whole, fraction) = text.split_once('.').unwrap_or((text, "0"));
+    let is_whole = !fraction.is_empty() && fraction.bytes().all(|digit| digit == b'0');
+    (is_whole && whole.parse::<i64>().is_ok()).then_some(whole)
+}
+
+/// `ffaa00` for `#FA0`.
+fn colour(text: &str) -> Option<String> {
+    let digits = text.strip_prefix('#')?.to_ascii_lowercase();
+    match digits.len() {
+        _ if !digits.bytes().all(|digit| digit.is_ascii_hexdigit()) => None,
+        3 => Some(digits.chars().flat_map(|digit| [digit, digit]).collect()),
+        6 => Some(digits),
+        _ => None,
     }
 }
 
