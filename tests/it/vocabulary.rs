@@ -54,6 +54,14 @@ const UNUSED: &[(&str, &str)] = &[
     ),
     ("Grant::login_body", "see `authentication::login_bodies`"),
     ("switch::switch", "see `sweep::whole::pump`"),
+    (
+        "Binding::ignoring_status",
+        "see `api_quirks::applies::statuses`",
+    ),
+    (
+        "Provider::requiring_credentials",
+        "see `api_quirks::applies::evidence`",
+    ),
     ("Binding::polls", "see `sweep::inferred`"),
     ("Attribute::survives_renames", "see `convergence::origins`"),
     ("Binding::deactivation", "see `advice::runtime::refusals`"),
@@ -337,6 +345,7 @@ const LEVELS: &[(usize, usize)] = &[
     (11, 535),
     (12, 541),
     (13, 553),
+    (14, 555),
 ];
 
 #[test]

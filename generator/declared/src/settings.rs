@@ -47,6 +47,7 @@ pub(crate) fn provider(model: &model::Provider) -> declared::Provider {
         headers: pairs(&model.headers),
         safeguards: slice(model.safeguards(declared::Safeguard::OTHER_TYPES)),
         has_controls: true,
+        requires_credentials: model.extensions.require_credentials,
         arguments: slice(model.extensions.arguments.iter().map(argument)),
         literal_braces: slice(model.extensions.literal_braces.iter().map(|one| text(one))),
         ..plain

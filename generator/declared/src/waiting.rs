@@ -18,6 +18,7 @@ pub(crate) fn waiting(binding: declared::Binding, waiting: &model::Waiting) -> d
     });
     declared::Binding {
         waits: leak(waits),
+        ignores_status: waiting.ignores_status,
         timeouts: leak(timeouts),
         consistency,
         lock: text(&waiting.lock),

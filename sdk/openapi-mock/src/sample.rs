@@ -5,6 +5,8 @@ use crate::words::{self, among, fold};
 use regex_syntax::hir::{Class, Hir, HirKind};
 use serde_json::{Value, json};
 use std::collections::BTreeSet;
+use tfsdk_conventions::id::is_creation_time;
+use tfsdk_conventions::status::{Activity, activity};
 
 const DEEPEST: usize = 7;
 const MOST_VALUES: usize = 2000;
@@ -30,13 +32,30 @@ fn steady_state(schema: &Schema) -> Option<Value> {
         return None;
     }
     let is_steady = |state: &str| {
-        !among(state, words::TRANSITIONAL)
+        activity(state) == Activity::Settled
             && !fold(state).ends_with("ing")
             && !signals_failure(state)
     };
     let mut states = schema.values().iter();
     states
         .find(|state| state.as_str().is_some_and(is_steady))
+        .cloned()
+}
+
+/// A status for which no client waits or fails, if the one that the schema suggests is not such.
+fn settled_status(schema: &Schema) -> Option<Value> {
+    let has = |status: &Value, wanted| status.as_str().map(activity) == Some(wanted);
+    let default = Some(schema.default_value()).filter(|default| !default.is_null());
+    let suggested = default.or(schema.values().first())?;
+    if activity(suggested.as_str()?) == Activity::Settled {
+        return None;
+    }
+    if schema.values().is_empty() {
+        return Some(json!("active")).filter(|status| schema.allows_scalar(status));
+    }
+    let first_with = |wanted| schema.values().iter().find(|status| has(status, wanted));
+    first_with(Activity::Settled)
+        .or(first_with(Activity::Pending))
         .cloned()
 }
 
@@ -119,6 +138,12 @@ impl Sampler {
         {
             return status;
         }
+        if words::is_status(name)
+            && schema.is_read_only()
+            && let Some(status) = settled_status(schema)
+        {
+            return status;
+        }
         if let Some(value) = default.or(schema.values().first()) {
             return value.clone();
         }
@@ -198,6 +223,9 @@ impl Sampler {
     fn text(&self, schema: &Schema, name: &str) -> String {
         let serial = self.serial;
         match schema.get("format").as_str().unwrap_or_default() {
+            // A create that returns an older object has made nothing.
+            "date-time" if is_creation_time(name) => "2130-01-01T00:00:00Z".into(),
+            "date" if is_creation_time(name) => "2130-01-01".into(),
             "date-time" => "2030-01-01T00:00:00Z".into(),
             "date" => "2030-01-01".into(),
             "time" => "00:00:00Z".into(),

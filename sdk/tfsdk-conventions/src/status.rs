@@ -249,6 +249,77 @@ pub fn of_object(state: &str) -> State {
     }
 }
 
+/// What the status of an object says about the write before it.
+#[doc(hidden)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Activity {
+    /// Work that ends by itself: `provisioning`.
+    Working,
+    /// Work for a task, but an object may stay so for days: `processing`.
+    MayBeWorking,
+    /// It may wait for a person: `pending`.
+    Pending,
+    Failed,
+    /// The object has no effect any more, which a write may have intended: `canceled`.
+    Ended,
+    Settled,
+}
+
+/// The last words that are work or failure for a task, and an ordinary state of an object.
+const LASTING: &str = "running started terminated accepting existing expiring failing listening missing \
+    monitoring ongoing operating outstanding over passing receiving recurring serving streaming trialing \
+    upcoming working";
+
+/// Classifies the status of an object after a write. This is [`of_task`], less the words in which an object may rest.
+#[doc(hidden)]
+pub fn activity(status: &str) -> Activity {
+    let words = words(status);
+    let has = |list| words.iter().any(|word| is_listed(word, list));
+    let (Some(first), Some(last)) = (words.first(), words.last()) else {
+        return Activity::Settled;
+    };
+    let is_negated = is_listed(first, "no not noerror nofailure") || has("without");
+    if is_negated || is_listed(last, LASTING) {
+        return Activity::Settled;
+    }
+    if has("canceled cancelled expired revoked") && of_object(status) != State::Failed {
+        return Activity::Ended;
+    }
+    if is_retried(&words) {
+        return Activity::MayBeWorking;
+    }
+    let as_task = of_task(status);
+    if as_task == Some(Progress::Failed)
+        || of_object(status) == State::Failed
+        || has("declined denied")
+    {
+        return Activity::Failed;
+    }
+    let is_announced_create = has("pending") && has("create creation provisioning");
+    let is_transition = |word: &str| {
+        matches!(
+            of_object(word),
+            State::Creating | State::Changing | State::Deleting
+        ) && !is_listed(&fold(word), "queued inprogress processing preparing")
+    };
+    if is_announced_create {
+        Activity::Working
+    } else if has("pending waiting awaiting scheduled")
+        || is_listed(
+            last,
+            "accepted requested new submitted received initiated initialized todo",
+        )
+    {
+        Activity::Pending
+    } else if is_transition(status) || is_transition(last) {
+        Activity::Working
+    } else if as_task == Some(Progress::Running) || of_object(status) == State::Changing {
+        Activity::MayBeWorking
+    } else {
+        Activity::Settled
+    }
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -275,6 +346,40 @@ mod tests {
         ] {
             for state in states.split(' ') {
                 assert_eq!(of_object(state), kind, "{state}");
+            }
+        }
+    }
+
+    #[test]
+    fn an_object_may_rest_where_a_task_would_not() {
+        for (statuses, expected) in [
+            (
+                "provisioning STATE_CREATING PENDING_CREATE UPDATE_IN_PROGRESS resizing",
+                Activity::Working,
+            ),
+            (
+                "processing InProgress queued verifying FAILED_WILL_RETRY",
+                Activity::MayBeWorking,
+            ),
+            (
+                "pending pending_verification awaiting-approval new scheduled",
+                Activity::Pending,
+            ),
+            (
+                "failed sync_error NodeFailed NOTIFICATION_ERROR crashed TimedOut rejected denied",
+                Activity::Failed,
+            ),
+            (
+                "canceled expired revoked incomplete_expired",
+                Activity::Ended,
+            ),
+            (
+                "running trialing TERMINATED failed_over no_error NOERROR NoSyncError active draft",
+                Activity::Settled,
+            ),
+        ] {
+            for status in statuses.split(' ') {
+                assert_eq!(activity(status), expected, "{status}");
             }
         }
     }

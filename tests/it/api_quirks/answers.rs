@@ -89,7 +89,11 @@ async fn errors_of_any_shape_are_shown() -> Result<(), Failure> {
         || json!("No tea left"),
     ];
     for shape in shapes {
-        bench.api.queue().push_back(Response::new(409, shape()));
+        let list = Response::new(200, json!([]));
+        bench
+            .api
+            .queue()
+            .extend([list, Response::new(409, shape())]);
         let refused = bench.apply("faults_order.a", &json!({"item": "tea"})).await;
         let told = refused.expect_err("refused").to_string();
         assert!(told.contains("No tea left"), "{told}");

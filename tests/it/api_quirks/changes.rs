@@ -11,6 +11,9 @@ const BED: &str = "garden_bed.a";
 async fn a_value_is_read_at_one_place_and_sent_at_another() -> Result<(), Failure> {
     let api = FakeApi::editing(Store::default(), |_, response| {
         let bed = &mut response.body;
+        if bed.is_array() {
+            return;
+        }
         bed["owner"] = json!({"id": bed["owner"], "name": "Ann"});
         bed["stock"] = json!({"availableUnits": bed["stock"]["units"]});
     });

@@ -258,11 +258,7 @@ async fn a_denied_object_is_gone_with_its_parent() {
         let mut api = denied(methods, no_shelf(), json!([])).await;
         let state = api.core.state(WIDGET).cloned();
         assert_eq!(api.core.refresh(WIDGET).await.unwrap(), Refreshed::Gone);
-        let warning = text_of(api.core.read_warnings());
-        assert!(
-            warning.contains("GET /shelves/s does not find the parent"),
-            "{warning}"
-        );
+        assert_eq!(text_of(api.core.read_warnings()), "");
         api.core.set_state(WIDGET, state);
         api.store().count = 0;
         let config = json!({"name": "a", "shelf": "s"});

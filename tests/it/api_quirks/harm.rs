@@ -332,7 +332,11 @@ async fn a_link_takes_the_id_that_its_schema_calls_read_only() -> Result<(), Fai
         let (mut core, server) =
             serve(&document, &mapping, move |_, _| (200, stored.clone())).await?;
         core.apply(WIDGET, config.clone()).await?;
-        assert_eq!(server.take()[0].1, sent);
+        let create = server
+            .take()
+            .into_iter()
+            .find(|(line, _)| line.starts_with("POST"));
+        assert_eq!(create.expect("a create").1, sent);
         core.refresh(WIDGET).await?;
         assert_eq!(
             core.plan(WIDGET, config.clone()).await?.action,

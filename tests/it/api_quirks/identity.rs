@@ -54,10 +54,10 @@ async fn a_change_leaves_known_what_others_refer_to() -> Result<(), Failure> {
     let full = keeping(|object| {
         object
             .entry("created_at")
-            .or_insert(json!("2020-01-01T00:00:00Z"));
+            .or_insert(json!("2130-01-01T00:00:00Z"));
         object
             .entry("updated_at")
-            .or_insert(json!("2020-01-01T00:00:00Z"));
+            .or_insert(json!("2130-01-01T00:00:00Z"));
         object
             .entry("endpoint")
             .or_insert(json!({"id": "e1", "host": "h"}));

@@ -111,8 +111,11 @@ impl Server {
     pub async fn start(document: &Json, mapping: &str, respond: fn(&Json) -> Json) -> Self {
         let stored = Arc::new(Mutex::new(json!({})));
         let shared = Arc::clone(&stored);
-        let api = FakeApi::scripted(move |_, body| {
+        let api = FakeApi::scripted(move |line, body| {
             let mut stored = shared.lock().unwrap();
+            if line == "GET /widgets" && *stored == json!({}) {
+                return (200, json!([]));
+            }
             match (body, stored.as_object_mut()) {
                 (Json::Null, _) => {}
                 (Json::Object(members), Some(all)) => all.extend(members.clone()),

@@ -75,7 +75,8 @@ async fn endless_stale_nonces_end_and_a_basic_challenge_gets_no_password() {
         let block = json!({"endpoint": url, "username": "ann", "password": "hunter22"});
         assert_fails(create(&mut digest().await, block).await, &[expected]);
         let received = server.take_requests();
-        assert_eq!(received.len(), requests);
+        // The list before the create fails in the same way.
+        assert_eq!(received.len(), 2 * requests);
         assert_eq!(received[0].header("authorization"), "");
     }
 }

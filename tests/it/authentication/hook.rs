@@ -31,10 +31,11 @@ fn eventful(request: &Request, earlier: &Log) -> Response {
         .replace("key=k1", "")
         .trim_end_matches(['?', '&'])
     {
-        "POST /widgets" if earlier.0.is_empty() => response(429, "{}").header("retry-after", "0"),
+        "GET /widgets" if earlier.0.is_empty() => response(200, "[]"),
+        "POST /widgets" if earlier.0.len() == 1 => response(429, "{}").header("retry-after", "0"),
         "POST /widgets" => response(307, "").header("location", "/widgets?again"),
         "POST /widgets?again" => response(201, &pending),
-        "GET /widgets/1" if earlier.0.len() < 4 => response(200, &pending),
+        "GET /widgets/1" if earlier.0.len() < 5 => response(200, &pending),
         "GET /widgets/1" => response(200, STORED),
         "GET /widgets" => {
             let next = "</widgets?page=2>; rel=next";
@@ -70,7 +71,7 @@ async fn it_sees_retries_redirects_polls_pages_and_multipart_bodies_as_they_are_
     assert_eq!(count("POST /widgets?again&key=k1"), 1);
     assert!(count("GET /widgets/1?key=k1") >= 2);
     assert_eq!(count("GET /widgets?page=2&key=k1"), 1);
-    assert!(received[0].header("content-type").starts_with("multipart/"));
+    assert!(received[1].header("content-type").starts_with("multipart/"));
 }
 
 #[tokio::test]
@@ -87,10 +88,12 @@ async fn it_can_change_the_method_url_headers_and_body() {
     let url = &server.url;
     let block = json!({"endpoint": url, "region": "eu"});
     create(&mut core, block).await.unwrap();
-    let first = &server.take_requests()[0];
-    assert_eq!(first.line, "PUT /tunnel/widgets");
-    assert_eq!(first.body, "POST eu");
-    assert_ne!(first.header("accept"), "application/json");
+    let received = server.take_requests();
+    assert_eq!(received[0].body, "GET eu");
+    let create = &received[1];
+    assert_eq!(create.line, "PUT /tunnel/widgets");
+    assert_eq!(create.body, "POST eu");
+    assert_ne!(create.header("accept"), "application/json");
 }
 
 #[tokio::test]

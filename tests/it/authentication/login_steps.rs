@@ -74,7 +74,7 @@ async fn a_later_step_has_the_outputs_and_the_cookies_of_the_earlier_ones() {
     );
     assert_eq!(
         (&*all[2].line, all[2].header("cookie")),
-        ("POST /widgets", "sid=session-of-ada")
+        ("GET /widgets", "sid=session-of-ada")
     );
 }
 

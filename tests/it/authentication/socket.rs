@@ -20,7 +20,7 @@ async fn requests_and_token_requests_use_the_socket() {
             .unwrap();
         let received = server.take_requests();
         assert_eq!(received[0].line, "POST /token");
-        assert_eq!(received[1].line, "POST /v1/widgets");
+        assert_eq!(received[2].line, "POST /v1/widgets");
         assert_eq!(received[1].header("host"), "localhost");
         assert_eq!(received[1].header("authorization"), "Bearer issued");
     }

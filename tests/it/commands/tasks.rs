@@ -151,7 +151,12 @@ async fn the_id_may_appear_only_in_the_finished_task() -> Result<(), Failure> {
     );
     assert_eq!(
         api.lines(),
-        ["POST /buoys", "GET /tasks/t1", "GET /buoys/b1"]
+        [
+            "GET /buoys",
+            "POST /buoys",
+            "GET /tasks/t1",
+            "GET /buoys/b1"
+        ]
     );
     core.shut_down().await
 }

@@ -59,7 +59,7 @@ fn tests_of_attributes_inherit_overrides() {
     );
     let result = project.json("test cow --attributes --overrides own.yaml");
     assert_eq!(
-        result["resources"]["farm_cow.age"]["requests"][0],
+        result["resources"]["farm_cow.age"]["requests"][1],
         "POST /barns/north/cows 200"
     );
 }

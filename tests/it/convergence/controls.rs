@@ -57,7 +57,8 @@ async fn max_retries_overrides_the_mapping() {
 #[tokio::test]
 async fn only_a_named_error_repeats_a_create() {
     for (text, creates) in [("\"widgets\" table is locked", 2), ("deadlock", 1)] {
-        let mut api = failing(400, "", json!({"retry_on_errors": [text]})).await;
+        let without_list = "resources: {widget: {safeguards: {existing_objects: false}}}";
+        let mut api = failing(400, without_list, json!({"retry_on_errors": [text]})).await;
         api.store().count = 1;
         let applied = api.core.apply(WIDGET, json!({"name": "a"})).await;
         assert_eq!(applied.is_ok(), creates == 2);

@@ -45,7 +45,11 @@ async fn an_update_reads_the_object_once() {
         api.apply(&json!({"name": "b"})).await;
         assert_eq!(
             api.lines(),
-            [&["POST /widgets", "GET /widgets/w1"], expected].concat()
+            [
+                &["GET /widgets", "POST /widgets", "GET /widgets/w1"],
+                expected
+            ]
+            .concat()
         );
     }
 }

@@ -40,9 +40,9 @@ async fn an_id_from_a_response_of_another_type_is_checked_against_the_configurat
         api.store().widgets.insert("8".to_owned(), foreign.clone());
         let result = api.try_apply(&json!({"name": "a", "note": "n"})).await;
         assert_eq!(
-            result.is_ok_and(|warnings| warnings.contains("\"w1\"")),
+            result == Ok(String::new()),
             has_list,
-            "{response}"
+            "{response}: {result:?}"
         );
         api.core.destroy(WIDGET).await.unwrap();
         assert_eq!(api.store().widgets.get("8"), Some(&foreign));
@@ -52,75 +52,51 @@ async fn an_id_from_a_response_of_another_type_is_checked_against_the_configurat
 
 #[tokio::test]
 async fn a_get_or_create_is_noticed() {
-    for (existing, is_refused) in [
-        (json!({"note": "mine", "created_at": OLD}), false),
+    for (existing, is_listed) in [
+        (json!({"note": "theirs", "created_at": OLD}), false),
         (
-            json!({"note": "mine", "creationTimestamp": 1_600_000_000}),
+            json!({"note": "theirs", "creationTimestamp": 1_600_000_000}),
             false,
         ),
-        (json!({"note": "theirs"}), false),
-        (json!({"note": "theirs", "created_at": OLD}), true),
+        (json!({"note": "theirs"}), true),
     ] {
-        let mut api = api(&dated(), "", |store, line, body| match line {
+        let mut api = api(&dated(), "", move |store, line, body| match line {
             "POST /widgets" => (201, store.widgets["w1"].clone()),
+            "GET /widgets" if !is_listed => (200, json!([])),
             _ => store.respond(line, body),
         })
         .await;
-        api.store()
-            .widgets
-            .insert("w1".to_owned(), existing.clone());
+        api.store().widgets.insert("w1".to_owned(), existing);
         api.set("id", json!("w1"));
         api.set("name", json!("a"));
-        match api.try_apply(&json!({"name": "a", "note": "mine"})).await {
-            Ok(warnings) => assert!(
-                !is_refused && warnings.contains("may have existed"),
-                "{existing}: {warnings}"
-            ),
-            Err(error) => {
-                assert!(
-                    is_refused && error.contains("the import ID is \"w1\""),
-                    "{error}"
-                );
-                assert_eq!(
-                    (api.core.state(WIDGET), &api.first()["note"]),
-                    (None, &json!("theirs"))
-                );
-            }
-        }
+        let error = api
+            .try_apply(&json!({"name": "a", "note": "mine"}))
+            .await
+            .unwrap_err();
+        assert!(error.contains("the import ID is \"w1\""), "{error}");
+        assert_eq!(
+            (api.core.state(WIDGET), &api.first()["note"]),
+            (None, &json!("theirs"))
+        );
     }
 }
 
 #[tokio::test]
 async fn a_value_that_the_server_enforces_is_no_sign_of_an_existing_object() {
-    let properties = json!({"zone": text(), "size": {"type": "integer"}, "note": text()});
+    let document = document("put", json!({"zone": text(), "size": {"type": "integer"}}));
     for (name, stored) in [("zone", json!("UTC")), ("size", json!(10))] {
-        for (is_foreign, refuses_updates) in [(false, false), (true, false), (false, true)] {
-            let stored = stored.clone();
-            let document = document("put", properties.clone());
-            let mut api = api(&document, "", move |store, line, body| {
-                if refuses_updates && line.starts_with("PUT") {
-                    return (403, json!({"message": "not yours"}));
-                }
-                store.editing(line, body, |widget| {
-                    widget[name] = stored.clone();
-                    if is_foreign && line.starts_with("POST") {
-                        widget["note"] = json!("theirs");
-                    }
-                })
-            })
+        let mut api = api(&document, "", move |store, line, body| {
+            store.editing(line, body, |widget| widget[name] = stored.clone())
+        })
+        .await;
+        let error = api
+            .fails(&json!({"name": "a", "zone": "Eruope/Rome", "size": 3}))
             .await;
-            let config = json!({"name": "a", "zone": "Eruope/Rome", "size": 3, "note": "mine"});
-            let warnings = api.fails(&config).await;
-            assert!(
-                warnings.contains(&format!("for `{name}` than was planned")),
-                "{warnings}"
-            );
-            assert_eq!(
-                warnings.contains("may have existed"),
-                is_foreign || refuses_updates,
-                "{warnings}"
-            );
-        }
+        assert!(
+            error.contains(&format!("for `{name}` than was planned")),
+            "{error}"
+        );
+        assert!(api.core.state(WIDGET).is_some());
     }
 }
 
@@ -329,7 +305,7 @@ async fn a_slow_or_coarse_clock_loses_no_new_object() {
 }
 
 #[tokio::test]
-async fn an_old_object_is_kept_only_after_a_201_or_in_another_time_zone() {
+async fn an_old_object_is_kept_only_in_another_time_zone() {
     const HOUR: u64 = 3600;
     let properties = json!({"note": text(), "size": {"type": "integer"}, "created_at": {"type": "string", "readOnly": true}});
     for (status, age, (name, stored), is_kept) in [
@@ -338,7 +314,7 @@ async fn an_old_object_is_kept_only_after_a_201_or_in_another_time_zone() {
         (200, 400, ("size", json!(3)), false),
         (200, 5 * HOUR + 900, ("size", json!(3)), false),
         (201, 400, ("note", json!("theirs")), false),
-        (201, 1000 * HOUR + 400, ("size", json!(4)), true),
+        (201, 1000 * HOUR + 400, ("size", json!(4)), false),
         (200, 400, ("note", json!("theirs")), false),
         (200, 1000 * HOUR + 400, ("size", json!(4)), false),
     ] {

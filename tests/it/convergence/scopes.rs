@@ -71,7 +71,7 @@ async fn an_optional_value_needs_no_default() {
         let mut api = serve(&document).await;
         api.converges(&json!({"name": "a"})).await;
         assert_eq!(api.first(), json!({"id": "w1", "name": "a"}));
-        assert_eq!(api.lines()[0], "POST /widgets");
+        assert_eq!(api.lines()[..2], ["GET /widgets", "POST /widgets"]);
     }
 }
 

@@ -48,7 +48,7 @@ async fn a_conflict_is_retried_when_the_siblings_have_finished_and_a_lasting_one
     api.try_apply(&json!({"name": "taken"})).await.unwrap_err();
     assert_eq!(
         api.lines(),
-        ["POST /widgets"],
+        ["GET /widgets", "POST /widgets"],
         "a conflict without a sibling was retried"
     );
 }

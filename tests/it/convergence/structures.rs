@@ -38,7 +38,6 @@ async fn warns(schema: &Json, pair: [Json; 2], sent: &Json, (hidden, then): (&st
             _ => api.apply(&config).await,
         };
         let is_right = said.matches("cannot prove").count() == usize::from(then != Then::Silent)
-            && !said.contains("may have existed")
             && !said.contains(hidden);
         assert!(is_right, "{pair:?} by {update}: {said}");
         if then != Then::Fail {

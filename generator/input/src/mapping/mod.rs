@@ -183,6 +183,7 @@ pub struct ProviderMapping {
     pub parameters: BTreeMap<String, Placed<ParameterMapping>>,
     pub headers: BTreeMap<String, String>,
     pub auth: BTreeMap<String, AuthMapping>,
+    pub requires_credentials: bool,
     pub connection: ConnectionMapping,
     pub hooks: HooksMapping,
 }

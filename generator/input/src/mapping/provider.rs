@@ -52,6 +52,7 @@ impl Reader<'_> {
                 Key::Server => self.server(value, &place, provider),
                 Key::Parameters => self.common_parameters(value, &place, provider),
                 Key::Auth => self.auth(value, &place, provider),
+                Key::RequireCredentials => provider.requires_credentials = self.flag(value, &place),
                 Key::Hooks => provider.hooks.before_request = self.provider_hooks(value, &place),
                 Key::HookPoints => provider.hooks.points = self.hook_points(value, &place),
                 Key::BehavesAs => provider.hooks.behaves_as = self.behaves_as(value, &place),

@@ -22,6 +22,9 @@ pub struct Extensions {
     #[serde(skip_serializing_if = "super::is_false")]
     #[doc(hidden)]
     pub fallback_credentials: bool,
+    /// Whether a provider without credentials fails before its first request.
+    #[serde(skip_serializing_if = "super::is_false")]
+    pub require_credentials: bool,
     /// The arguments of the provider block that the lock keeps, although inference would now decide otherwise.
     #[serde(skip_serializing_if = "BTreeSet::is_empty")]
     pub kept_settings: BTreeSet<String>,

@@ -10,6 +10,9 @@ use std::collections::BTreeMap;
 pub struct Waiting {
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub waits: Vec<Wait>,
+    /// Whether the mapping has `wait: none`, so that the object's status neither delays nor fails a write.
+    #[serde(default, skip_serializing_if = "super::is_false")]
+    pub ignores_status: bool,
     /// How long each step may take by default, in seconds. The attribute `timeouts` has these.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     pub timeouts: BTreeMap<LifeStep, u64>,

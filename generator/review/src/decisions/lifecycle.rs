@@ -364,6 +364,10 @@ fn settings(managed: Managed<'_>) -> Vec<Row> {
         let text = "exact_writes is on: requests leave out unchanged values, and a destroy stops if a request that must precede the delete fails";
         add("exact_writes", text.to_owned(), json!(true));
     }
+    if waiting.ignores_status {
+        let text = "wait is none: no status of the object delays or fails a write";
+        add("wait", text.to_owned(), json!(true));
+    }
     if !waiting.lock.is_empty() {
         let text = format!(
             "writes with the same lock key {} run one at a time",

@@ -14,6 +14,14 @@ pub fn rows(model: &Provider) -> Vec<Decided<'_>> {
         rows.push(row.deciding(decision).into());
     }
     rows.extend(credentials_together(model).map(Decided::from));
+    if model.extensions.require_credentials {
+        let text = "a provider without credentials fails before its first request";
+        rows.push(
+            Row::new(Label::Settings, "require_credentials", text)
+                .deciding(json!(true))
+                .into(),
+        );
+    }
     for name in model.parameters.keys() {
         let text = format!(
             "{name}: set once in the provider block, as the default for each resource that has it"

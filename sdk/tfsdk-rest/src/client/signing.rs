@@ -2,13 +2,14 @@
 
 use super::authentication::{Choice, Credentials, Token, TokenSource};
 use super::endpoint::Endpoint;
-use super::{Client, SendError, cancelled_before_sending};
+use super::{Client, SendError, Settings, cancelled_before_sending};
 use crate::failure::Failure;
 use crate::value::secrets::Secrets;
 use crate::wire::request::Request;
 use crate::wire::response::Response;
 use std::sync::Arc;
 use tfsdk::Context;
+use tfsdk_conventions::secret;
 
 /// The credentials of one request, and the tokens among them with their sources.
 pub(super) struct Signed {
@@ -37,7 +38,45 @@ impl Signed {
     }
 }
 
+impl Settings {
+    /// Whether users have set any credential: that of a scheme, a client certificate, or a header with such a name. An
+    /// unknown value may be one.
+    pub(crate) fn has_credentials(&self) -> bool {
+        let Ok(connections) = &self.connections else {
+            return true;
+        };
+        let is_credential = |name: &str| {
+            secret::mentions_credential(name)
+                || ["auth", "cookie", "key", "token"]
+                    .iter()
+                    .any(|word| name.contains(word))
+        };
+        self.authenticator.has_credentials()
+            || connections.certificates.client.is_some()
+            || connections
+                .headers
+                .keys()
+                .any(|name| is_credential(name.as_str()))
+    }
+
+    /// Tells users how to set a credential.
+    pub(crate) fn credentials_advice(&self) -> String {
+        match self.authenticator.describe_options().as_str() {
+            "" => "Set the credentials in the provider block.".to_owned(),
+            options => format!("Set {options}."),
+        }
+    }
+}
+
 impl Client {
+    pub(crate) fn has_credentials(&self) -> bool {
+        self.settings.has_credentials()
+    }
+
+    pub(crate) fn credentials_advice(&self) -> String {
+        self.settings.credentials_advice()
+    }
+
     /// Selects the security schemes for `request`.
     pub(super) fn choice(&self, request: &Request) -> Result<Choice, Failure> {
         let settings = &self.settings;

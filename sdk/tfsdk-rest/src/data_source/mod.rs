@@ -291,7 +291,10 @@ impl RestDataSource {
                     .and_then(|resource| further_reads::reader(resource, exchange));
                 let exchange = reader.as_deref().unwrap_or(exchange);
                 let mut decoded = exchange.decoded(declaration.attributes, object, &base)?;
-                if is_error_body(declaration.attributes, &decoded, &accepted.response) {
+                // An object with an id cannot be `{}`.
+                let is_blank = decoded.lacks.contains(&"id")
+                    && object.as_object().is_some_and(|members| members.is_empty());
+                if is_blank || is_error_body(declaration.attributes, &decoded, &accepted.response) {
                     return Err(exchange.error_in_success(&accepted, "the object"));
                 }
                 if let Some(resource) = self.resource {

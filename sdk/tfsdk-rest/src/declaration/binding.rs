@@ -96,6 +96,8 @@ pub struct Binding {
     pub polls: &'static [Operation],
     /// Whether the reads of all objects share one list request.
     pub refreshes_from_list: bool,
+    /// Whether the object's status neither delays nor fails a write.
+    pub ignores_status: bool,
     /// Whether the server keeps the properties that a full update omits.
     pub keeps_omitted: bool,
     /// Whether requests leave out what the plan does not change.
@@ -144,6 +146,7 @@ impl Binding {
             expressions: &[],
             polls: &[],
             refreshes_from_list: false,
+            ignores_status: false,
             keeps_omitted: false,
             has_exact_writes: false,
             max_properties: None,
@@ -346,6 +349,12 @@ impl Binding {
     /// `refresh_from_list = false`.
     pub const fn refreshed_from_list(mut self) -> Self {
         self.refreshes_from_list = true;
+        self
+    }
+
+    /// Lets no status of the object, such as `provisioning` or `failed`, delay or fail a write.
+    pub const fn ignoring_status(mut self) -> Self {
+        self.ignores_status = true;
         self
     }
 

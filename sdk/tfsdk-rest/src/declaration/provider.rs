@@ -55,6 +55,8 @@ pub struct Provider {
     pub authentication: &'static [Authentication],
     /// The combinations of schemes to use; empty if any one scheme is enough.
     pub signing: Signing,
+    /// Whether a provider without credentials fails before its first request.
+    pub requires_credentials: bool,
     /// The HTTP client settings.
     pub connection: Option<&'static Connection>,
     /// Headers sent with every request. `{version}` expands to the provider's version and
@@ -96,6 +98,7 @@ impl Provider {
             servers: &[],
             authentication: &[],
             signing: &[],
+            requires_credentials: false,
             connection: None,
             headers: &[],
             resources: &[],
@@ -150,6 +153,12 @@ impl Provider {
     /// The combinations of schemes to use, in order of preference.
     pub const fn signing(mut self, signing: Signing) -> Self {
         self.signing = signing;
+        self
+    }
+
+    /// Makes a provider without credentials fail before its first request.
+    pub const fn requiring_credentials(mut self) -> Self {
+        self.requires_credentials = true;
         self
     }
 

@@ -83,7 +83,9 @@ pub(crate) struct Exchange<'a> {
     /// The hooks and expressions of the resource or data source, and the values that they can see.
     pub transforms: Option<Transforms<'a>>,
     /// The state before this RPC, or null.
-    prior: &'a Value,
+    pub prior: &'a Value,
+    /// The configuration of this RPC, or null.
+    pub config: &'a Value,
     error_checks: Option<ErrorChecks>,
     /// Set by `adding`.
     is_adding: bool,
@@ -131,6 +133,7 @@ impl<'a> Exchange<'a> {
             secrets: client.secrets(&secrets),
             transforms: None,
             prior: &Value::Null,
+            config: &Value::Null,
             error_checks: None,
             is_adding: false,
             ledger: Shared::default(),

@@ -44,6 +44,10 @@ impl Exchange<'_> {
                 return Ok(());
             }
             tried += &format!(", {} returned {}", self.describe(&probe), other.status);
+            // The API may hide the object from a client without access, whatever the paths above return.
+            if other.status == 401 {
+                break;
+            }
         }
         Err(tried)
     }
@@ -68,7 +72,7 @@ pub(crate) fn ancestors(template: &str, path: &str) -> Vec<String> {
 fn is_routed(response: &Response) -> bool {
     match response.status {
         200..=299 => !is_html(response),
-        status => matches!(status, 400 | 401 | 403 | 405 | 406 | 410 | 415 | 422 | 501),
+        status => matches!(status, 400 | 403 | 405 | 406 | 410 | 415 | 422 | 501),
     }
 }
 

@@ -15,6 +15,7 @@ impl<'a> Exchange<'a> {
         let expressions = owner.expressions();
         self.transforms = Transforms::new(owner, expressions, known);
         self.prior = known.prior.value();
+        self.config = known.config.value();
         self.mask_converted_secrets();
         self.with_error_checks(Checked::Owner(owner))
     }

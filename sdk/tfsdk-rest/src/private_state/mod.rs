@@ -6,7 +6,7 @@
 mod findings;
 mod underway;
 
-pub(crate) use underway::{Recovery, Task, Underway};
+pub(crate) use underway::{Recovery, Seen, Task, Underway};
 
 use crate::convergence::Memory;
 use crate::convergence::findings::Finding;
@@ -19,6 +19,8 @@ use tfsdk::value::json::Json;
 
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(crate) struct Record {
+    /// The provider had credentials, at the same times as `endpoint`.
+    pub authenticated: bool,
     /// The outline of the configuration that was last applied.
     pub configured: Option<Json>,
     /// Terraform created the object, so null for an attribute that reads do not return means "not set". Creates are
@@ -83,6 +85,7 @@ impl Record {
             all.filter_map(Json::scalar_text).collect()
         };
         Self {
+            authenticated: json("authenticated").is_some(),
             configured: json("configured"),
             create_only: strings("create_only"),
             kept_if_omitted: strings("kept_if_omitted"),
@@ -122,6 +125,7 @@ impl Record {
         };
         let string = |text: &str| Json::from(text);
         for (key, flag, before) in [
+            ("authenticated", self.authenticated, loaded.authenticated),
             ("created", self.created, loaded.created),
             ("half_deleted", self.is_half_deleted, loaded.is_half_deleted),
             ("half_made", self.is_half_made, loaded.is_half_made),

@@ -3,6 +3,7 @@
 
 use crate::declaration::Step;
 use crate::failure::Failure;
+use crate::wire::response::Decoded;
 use std::collections::BTreeSet;
 use std::time::Duration;
 use tfsdk::value::json::Json;
@@ -44,6 +45,17 @@ pub(crate) enum Recovery {
     Resend(BTreeSet<String>),
 }
 
+/// The latest view of the written object, whose status may spare a read.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub(crate) enum Seen {
+    #[default]
+    Nothing,
+    /// In the response to the write.
+    Response(Box<Decoded>),
+    /// In a read since then.
+    Read(Box<Decoded>),
+}
+
 /// The progress of waiting for one write.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Underway {
@@ -59,6 +71,9 @@ pub(crate) struct Underway {
     pub has_finished: bool,
     /// Why the outcome of one of them is unknown.
     pub unknown: Option<Failure>,
+    /// Whether the write has returned 202 Accepted.
+    pub is_deferred: bool,
+    pub seen: Seen,
 }
 
 impl Underway {
@@ -72,6 +87,8 @@ impl Underway {
             retry_after: None,
             has_finished: false,
             unknown: None,
+            is_deferred: false,
+            seen: Seen::Nothing,
         }
     }
 

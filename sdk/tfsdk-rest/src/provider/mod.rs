@@ -327,6 +327,14 @@ impl Provider for RestProvider {
                 failure.report(INVALID_CONFIG, diagnostics);
             }
         }
+        if self.declaration.requires_credentials
+            && !settings.has_credentials()
+            && !diagnostics.has_errors()
+        {
+            Failure::new("This provider requires credentials, and none are configured.")
+                .advise(&settings.credentials_advice())
+                .report(INVALID_CONFIG, diagnostics);
+        }
         if diagnostics.has_errors() {
             return None;
         }

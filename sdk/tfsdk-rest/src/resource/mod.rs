@@ -125,6 +125,10 @@ pub struct RestResource {
     writing: Arc<Mutex<Weak<Writing>>>,
     /// A task of this RPC whose outcome is unknown, where that is only a warning.
     unknown_outcome: Shared<Option<Failure>>,
+    /// A task of this RPC that cannot be polled, so that only a read can show its outcome.
+    unfollowed_task: Shared<Option<Failure>>,
+    /// The object whose status this RPC has last judged.
+    judged_object: Shared<Option<tfsdk::Value>>,
 }
 
 impl RestResource {
@@ -136,6 +140,8 @@ impl RestResource {
             private: Private::default(),
             writing: Arc::default(),
             unknown_outcome: Shared::default(),
+            unfollowed_task: Shared::default(),
+            judged_object: Shared::default(),
         }
     }
 

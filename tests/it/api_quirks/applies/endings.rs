@@ -263,7 +263,10 @@ async fn the_default_of_a_new_element_causes_no_warning() {
 async fn the_values_of_a_removed_element_cause_no_warning() {
     let properties = json!({"routes": [{"target!": "string"}]});
     let respond = |server: &mut Server, request: &Request| {
-        server.respond(request);
+        let response = server.respond(request);
+        if request.line == "GET /widgets" {
+            return response;
+        }
         for route in server.widget["routes"].as_array_mut().unwrap() {
             route["origin"] = json!(format!("added for {}", route["target"]));
         }

@@ -1,10 +1,12 @@
 //! What a careful hand-written provider gets right in an apply.
 
 mod endings;
+mod evidence;
 mod guidelines;
 mod imports;
 mod planned;
 mod retries;
+mod statuses;
 mod task_outcomes;
 mod tasks;
 

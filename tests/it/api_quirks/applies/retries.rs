@@ -37,7 +37,9 @@ async fn without_its_safeguard_a_look_alike_is_named_and_does_not_stop_the_creat
     // An upsert returns the listed object itself.
     for (listed, is_named) in [("0", true), ("1", false)] {
         let respond = move |server: &mut Server, request: &Request| match request.line.as_str() {
-            "GET /widgets" => Response::new(200, json!([{"id": listed, "name": "a"}])),
+            "GET /widgets" if !server.other.is_null() => {
+                Response::new(200, json!([{"id": listed, "name": "a"}]))
+            }
             "POST /widgets" if server.other.is_null() => {
                 server.other = json!(true);
                 unavailable()

@@ -119,16 +119,13 @@ async fn the_objects_id_never_stands_for_that_of_a_task() {
 }
 
 #[tokio::test]
-async fn a_task_that_cannot_be_followed_is_no_silent_success() {
+async fn a_read_decides_after_a_task_that_cannot_be_followed() {
     let mut bench = scripted("", |request| {
         accepted("x-job-id", "9").filter(|_| request.method() == "PATCH")
     })
     .await;
     bench.converges(&named("a")).await;
-    assert_has(
-        &bench.apply(&named("b")).await.unwrap(),
-        "a task in `x-job-id`",
-    );
+    bench.converges(&named("b")).await;
 }
 
 #[tokio::test]

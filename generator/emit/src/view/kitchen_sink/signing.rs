@@ -86,6 +86,7 @@ pub fn extensions(text: &str) -> Extensions {
     extensions.safeguards = ["*", "a"]
         .map(|name| (name.to_owned(), vec!["absence".to_owned()]))
         .into();
+    extensions.require_credentials = true;
     extensions.before_request = true;
     extensions.arguments = [("region".to_owned(), argument)].into();
     extensions.default_values = [(

@@ -29,6 +29,7 @@ pub fn waiting(text: &str) -> Waiting {
     });
     Waiting {
         waits: waits.collect(),
+        ignores_status: true,
         timeouts: [(Create, 90), (Read, 60), (Update, 1200), (Delete, 7200)].into(),
         consistency: Some(Consistency {
             read_retry: 30_000,

@@ -62,6 +62,9 @@ pub fn declaration(model: &model::Provider) -> Expression {
     if !model.data_sources.is_empty() {
         chain = chain.method("data_sources", [atom("crate::data_sources::DATA_SOURCES")]);
     }
+    if model.extensions.require_credentials {
+        chain = chain.method("requiring_credentials", []);
+    }
     if !model.actions.is_empty() {
         chain = chain.method("actions", [atom("crate::actions::ACTIONS")]);
     }

@@ -9,6 +9,9 @@ pub fn with_waiting(mut chain: Expression, waiting: &Waiting) -> Expression {
         let waits = waiting.waits.iter().map(wait).collect();
         chain = chain.method("waits", [slice(waits)]);
     }
+    if waiting.ignores_status {
+        chain = chain.method("ignoring_status", []);
+    }
     if !waiting.timeouts.is_empty() {
         let limits = waiting.timeouts.iter();
         let limits = limits.map(|(of, seconds)| tuple([step(*of), digits(*seconds)]));

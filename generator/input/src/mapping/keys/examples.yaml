@@ -497,6 +497,9 @@ provider:
 defaults:
   data_sources: {one: {by: [slug]}}
 ---
+# Without credentials, the provider sends no request.
+provider: {require_credentials: true}
+---
 # Headers, TLS attributes, retries and limits.
 provider:
   headers: {X-Api-Version: "2"}

@@ -41,6 +41,7 @@ blocks! {
         Parameters = "parameters": Map(&Either(&[Text, Object(&PARAMETER)])) => "API parameters and body properties that users can set once in the provider block for all resources. `shop: ACME_SHOP` is short for `shop: {default_env: ACME_SHOP}`, which names the environment variable.";
         Headers = "headers": CONSTANTS => "Headers to send with every request. In a value, `{version}` becomes the provider's version and `{terraform_version}` Terraform's.";
         Auth = "auth": Map(&Object(&AUTH)) => "Authentication methods, each under the name of its attribute in the provider block, such as `api_key`. Default: the OpenAPI document's security schemes.";
+        RequireCredentials = "require_credentials": Flag => "Makes a provider without credentials fail before its first request. Use it for an API that shows anonymous clients an empty list or a 404. Default: `false`.";
         Tls = "tls": List(&Words(&["ca_certificate", "client_certificate", "insecure"])) => "TLS attributes to add to the provider block. A new provider has `ca_certificate` without it.";
         Http = "http": Object(&HTTP) => "Retries and limits of requests.";
         ExtraHeaders = "extra_headers": Flag => "Adds the map `headers` to the provider block, in which users can set headers for every request.";

@@ -80,7 +80,7 @@ fn of_field(field: &str) -> &str {
         "tells" => "tell",
         "told" => "id",
         "unwraps" => "unwrap",
-        "waiting" | "waits" => "wait",
+        "waiting" | "waits" | "ignores_status" => "wait",
         "wire" => "from",
         "wraps" => "wrap",
         other => other,

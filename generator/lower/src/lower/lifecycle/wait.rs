@@ -48,7 +48,8 @@ pub fn decide(
     sink: &mut Sink,
 ) -> Waiting {
     let waiting = entry.map(|entry| &entry.waiting);
-    let waits: Vec<Wait> = match waiting.and_then(|keys| keys.waits.as_ref()) {
+    let stated = waiting.and_then(|keys| keys.waits.as_ref());
+    let waits: Vec<Wait> = match stated {
         Some(waits) => {
             for wait in waits {
                 check(facts, wait, sink);
@@ -64,6 +65,7 @@ pub fn decide(
     let named = (facts.name, facts.attributes);
     Waiting {
         waits,
+        ignores_status: stated.is_some_and(Vec::is_empty),
         timeouts,
         lock: lock::decide(entry, named, reasons, sink),
         consistency: waiting.and_then(|keys| keys.consistency),

@@ -12,6 +12,7 @@ pub fn lower(mapping: &ProviderMapping, provider: &str, access: &Access) -> Exte
     extensions.schemes = access.extensions();
     extensions.formats.clone_from(&access.formats);
     extensions.example_scheme.clone_from(&access.example_scheme);
+    extensions.require_credentials = mapping.requires_credentials;
     extensions.before_request = mapping.hooks.before_request;
     for (name, stated) in &mapping.hooks.arguments {
         let usual = || naming::environment_variable(&format!("{provider}_{name}"));

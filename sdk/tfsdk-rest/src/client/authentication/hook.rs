@@ -50,6 +50,12 @@ impl Hook {
         self.arguments.iter().any(|(_, given)| given.is_some())
     }
 
+    /// Whether there is a hook that has got an argument, or takes none.
+    pub(super) fn may_authenticate(&self) -> bool {
+        self.function.is_some()
+            && (self.arguments.is_empty() || self.has_arguments() || self.unknown.is_some())
+    }
+
     /// Runs the hook on `request`. `secrets` are masked in its error.
     pub(crate) fn apply(
         &self,

@@ -107,6 +107,13 @@ impl Authenticator {
         secrets
     }
 
+    /// Whether a scheme or the hook has what it needs to authenticate.
+    pub(crate) fn has_credentials(&self) -> bool {
+        let mut schemes = self.schemes.iter();
+        schemes.any(|scheme| !matches!(scheme.status, Status::Missing))
+            || self.hook.may_authenticate()
+    }
+
     /// The logins whose credentials are configured.
     pub(crate) fn logins(&self) -> impl Iterator<Item = &Arc<TokenSource>> {
         self.schemes.iter().filter_map(|one| match &one.status {

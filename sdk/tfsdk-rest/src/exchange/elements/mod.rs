@@ -41,6 +41,8 @@ pub(crate) struct Elements<'a> {
     may_have_page_zero: bool,
     /// Whether to send *probes*: extra requests that only check for a page 0, or for a page after the last.
     probes: bool,
+    /// Whether the first page is the only one to request.
+    has_one_request: bool,
     /// Whether the order of the elements does not matter.
     pub(super) is_unordered: bool,
 }
@@ -100,6 +102,7 @@ impl<'a> Elements<'a> {
             unread: None,
             may_have_page_zero: false,
             probes: true,
+            has_one_request: false,
             is_unordered: !operation.among.is_empty(),
         }
     }
@@ -107,6 +110,12 @@ impl<'a> Elements<'a> {
     /// Saves the requests that only confirm the list's bounds, once a refresh has found its object.
     pub(crate) fn skip_probes(&mut self) {
         self.probes = false;
+    }
+
+    /// Requests only the first page. The list is incomplete if that has a successor.
+    pub(crate) fn limit_to_one_request(&mut self) {
+        self.skip_probes();
+        self.has_one_request = true;
     }
 
     /// Returns the next element, and requests the next page when needed.
@@ -139,6 +148,10 @@ impl<'a> Elements<'a> {
             let Some(request) = self.next.take().filter(|_| is_wanted) else {
                 return self.end(most);
             };
+            if self.has_one_request && self.paged.is_some() {
+                self.unread = Some(self.incomplete("a next page"));
+                return Ok(Found::End);
+            }
             if let Some(gone) = self.read_page(&request).await? {
                 return Ok(Found::Gone(gone));
             }

@@ -34,6 +34,9 @@ use std::time::Duration;
 use tfsdk::Diagnostics;
 use tfsdk::wait::{Poll, WaitError};
 
+pub(crate) const AFTER_FAILURE: &str =
+    "Correct the cause that the API reports, or ask the API's operator why the operation failed.";
+
 /// Why a wait ended without success.
 #[derive(Debug)]
 pub(crate) enum WaitFailure {
@@ -100,9 +103,8 @@ pub(crate) enum Polled<T> {
 impl<T> Polled<T> {
     /// The API reports a failure; with the `object`, if that has reported it.
     pub(crate) fn failed(failure: Failure, object: Option<Decoded>) -> Self {
-        let advice = "Correct the cause that the API reports, or ask the API's operator why the operation failed.";
         Self::Failed(WaitFailure::Failed(
-            failure.or_advise(advice),
+            failure.or_advise(AFTER_FAILURE),
             object.map(Box::new),
         ))
     }

@@ -12,7 +12,7 @@
 
 use crate::declaration::{Sign, Wait};
 use tfsdk::value::json::Json;
-use tfsdk_conventions::status::{self, Progress, State};
+use tfsdk_conventions::status::{self, Activity, Progress};
 use tfsdk_conventions::{PropertyPath, fold, is_listed};
 
 /// The progress of a task or an object. The first field is its status.
@@ -299,9 +299,9 @@ pub(crate) fn of_object(body: &Json) -> Option<Verdict> {
         .iter()
         .filter(|(name, _)| is_listed(&fold(name), names));
     let mut states = statuses.filter_map(|(_, value)| value.get("phase").unwrap_or(value).as_str());
-    states.find_map(|state| match status::of_object(state) {
-        State::Failed => Some(Verdict::Failed(state.to_owned(), message.clone())),
-        State::Creating => Some(Verdict::Running(state.to_owned())),
+    states.find_map(|state| match status::activity(state) {
+        Activity::Failed => Some(Verdict::Failed(state.to_owned(), message.clone())),
+        Activity::Working => Some(Verdict::Running(state.to_owned())),
         _ => None,
     })
 }

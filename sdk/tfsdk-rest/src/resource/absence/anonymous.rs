@@ -9,6 +9,7 @@
 //! GET /drinks      both get 200 []                        no evidence
 //! ```
 
+use super::access;
 use super::endpoint::short_digest;
 use crate::exchange::Exchange;
 use crate::failure::Failure;
@@ -17,10 +18,16 @@ use crate::wire::request::Request;
 use crate::wire::response::parse_quietly;
 use tfsdk::Value;
 
-/// Saves in the private state how the server has received the login with which the object exists.
+/// Saves in the private state whether the client that sees the object has credentials, and how the server has received
+/// its login.
 pub(crate) fn remember(resource: &RestResource) {
-    if let Some(reception) = resource.client().ok().and_then(|client| client.reception()) {
-        resource.private.get().login = Some(short_digest(&reception.outline));
+    let Ok(client) = resource.client() else {
+        return;
+    };
+    let mut record = resource.private.get();
+    record.authenticated = client.has_credentials();
+    if let Some(reception) = client.reception() {
+        record.login = Some(short_digest(&reception.outline));
     }
 }
 
@@ -30,6 +37,7 @@ pub(crate) async fn rule_out(
     exchange: &Exchange<'_>,
     known: &Value,
 ) -> Result<(), Failure> {
+    access::check_credentials(resource, exchange)?;
     let read = resource.declaration.binding.read.as_ref();
     let Some(read) = read.filter(|_| is_in_doubt(resource, exchange)) else {
         return Ok(());

@@ -10,10 +10,10 @@
 //!
 //! `check_mapped_403` implements the middle column, and `check_403` the right one.
 
-use super::{endpoint, parent, proxy};
+use super::{access, endpoint, parent, proxy};
 use crate::declaration::Resource;
 use crate::exchange::{Exchange, gone_with_status};
-use crate::failure::{Failure, Observation};
+use crate::failure::{Failure, Observation, Warning};
 use crate::resource::lookup::in_list::{self, Listed};
 use crate::resource::{RestResource, identity};
 use tfsdk::{Diagnostics, Value};
@@ -45,34 +45,33 @@ pub(super) async fn check_403(
     diagnostics: &mut Diagnostics,
 ) -> Result<(), Failure> {
     let declaration = resource.declaration;
-    let sign = match listed {
-        Listed::Yes => return Err(denial),
-        // The live test has deleted the object itself, and proposes the line.
-        Listed::No if exchange.client.is_inspected() => {
-            "The API's list lacks the object".to_owned()
-        }
-        Listed::No | Listed::Unknown => {
-            match parent::gone_parent(resource, exchange, known).await {
-                Some(read) => format!("{read} does not find the parent of the object"),
-                None => {
-                    let denial = denial.and(
-                    "The object stays in the state, because the credentials may only have lost access to it. If it \
-                     was deleted, remove it with `terraform state rm`.",
-                );
-                    return Err(suggest_gone(declaration, denial));
-                }
-            }
-        }
-    };
-    diagnostics.warning(
-        format!("{} counts as deleted", declaration.type_name),
-        format!(
-            "{} {sign}{}, so it was removed from the state. If the credentials have only lost access to it, restore \
-             that access before you apply.",
+    if listed == Listed::Yes {
+        return Err(denial);
+    }
+    // The live test has deleted the object itself, and proposes the line.
+    if listed == Listed::No && exchange.client.is_inspected() {
+        let detail = format!(
+            "{} The API's list lacks the object{}, so it was removed from the state.",
             denial.cause(),
             identity::shown_ids(declaration, exchange, known)
-        ),
-    );
+        );
+        Warning::Waived.report(
+            format!("{} counts as deleted", declaration.type_name),
+            detail,
+            diagnostics,
+        );
+        return Ok(());
+    }
+    let Some(read) = parent::gone_parent(resource, exchange, known).await else {
+        let denial = denial.and(
+"The object stays in the state, because the credentials may only have lost access to it. If it was deleted, \
+             remove it with `terraform state rm`.",
+);
+        return Err(suggest_gone(declaration, denial));
+    };
+    exchange.log(&format!(
+        "{read} does not find the parent, so the object is gone too"
+    ));
     Ok(())
 }
 
@@ -111,6 +110,7 @@ pub(crate) async fn has_gone_parent(
     known: &Value,
 ) -> bool {
     may_hide_absence(resource, failure)
+        && access::check_credentials(resource, exchange).is_ok()
         && in_list::listed(resource.declaration, exchange, known).await != Listed::Yes
         && (parent::gone_parent(resource, exchange, known).await).is_some()
 }
@@ -121,8 +121,8 @@ pub(super) fn may_hide_absence(resource: &RestResource, failure: &Failure) -> bo
     failure.is_forbidden() && !endpoint::has_changed(resource)
 }
 
-/// Whether the credentials have lost all access: the list and all paths above the object fail, at least one with 401 or
-/// 403. If only a parent had been deleted, some higher path would still succeed.
+/// Whether the credentials have lost all access: the list and all paths above the object fail, at least one with 403,
+/// or a 401 comes first. If only a parent had been deleted, some higher path would still succeed.
 async fn is_all_denied(resource: &RestResource, exchange: &Exchange<'_>, known: &Value) -> bool {
     let declaration = resource.declaration;
     let Some(read) = &declaration.binding.read else {
@@ -138,7 +138,8 @@ async fn is_all_denied(resource: &RestResource, exchange: &Exchange<'_>, known: 
     for probe in proxy::probes(resource, exchange, read, &item, known) {
         match exchange.response(&probe).await {
             Ok(response) if response.is_success() => return false,
-            Ok(response) => is_denied |= matches!(response.status, 401 | 403),
+            Ok(response) if response.status == 401 => return true,
+            Ok(response) => is_denied |= response.status == 403,
             Err(_) => {}
         }
     }

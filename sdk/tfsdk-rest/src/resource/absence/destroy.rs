@@ -2,11 +2,11 @@
 //!
 //! | `DELETE /drinks/7` returns | The destroy fails if |
 //! | --- | --- |
-//! | 404 | The 404 may come from a proxy, or the read or the list still has the object |
+//! | 404 | The 404 may come from a proxy, the client has no access, or the read or the list still has the object |
 //! | 403, which the mapping lists under `gone` | The list still has the object, or all related requests are denied |
 //! | `200 {"error": "in use"}` | No read shows that the object is gone |
 
-use super::{denial, proxy};
+use super::{access, anonymous, denial, proxy};
 use crate::declaration::Resource;
 use crate::exchange::{Accepted, Exchange};
 use crate::failure::Failure;
@@ -26,6 +26,7 @@ pub(crate) async fn confirm_deleted(
     let resource = write.resource;
     let declaration = resource.declaration;
     let (exchange, operation, known) = (write.exchange, write.operation, write.arguments);
+    Box::pin(anonymous::rule_out(resource, exchange, known)).await?;
     if gone.is_forbidden() {
         let listed = in_list::listed(declaration, exchange, known).await;
         return Box::pin(denial::check_mapped_403(
@@ -64,6 +65,7 @@ pub(crate) async fn confirm_deleted(
              really gone, remove it with `terraform state rm`.",
         )),
         Listed::Unknown => {
+Box::pin(access::check_list(resource, exchange, known)).await?;
             proxy::check_web_page(resource, exchange, operation, &missing, diagnostics)?;
             Ok(())
         }

@@ -22,9 +22,11 @@
 //! | Is the object's parent gone? | `parent` |
 //! | Did the 404 come from the API, or from a proxy? | `proxy` |
 //! | Has the provider's endpoint changed since the object was last seen? | `endpoint` |
+//! | Does the client have access at all? | `access` |
 //! | Has the login left the client anonymous? | `anonymous` |
 //! | How do the missing objects of one refresh share one read of their list? | `shared_walk` |
 
+mod access;
 pub(super) mod anonymous;
 mod denial;
 pub(super) mod destroy;

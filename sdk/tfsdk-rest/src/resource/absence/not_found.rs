@@ -2,14 +2,14 @@
 //!
 //! 1. If the object was created a moment ago, reads are repeated while they may lag.
 //! 2. If `GET /drinks` still has it, reads are repeated. It then stays in the state, with a warning.
-//! 3. If the 404 may come from a proxy, probes must reach the API, and the object is read once more.
+//! 3. The list must not be denied. If the 404 may come from a proxy, probes must reach the API, and the object is read once more.
 //! 4. Otherwise it is gone.
 //!
 //! Steps 2 and 3 are skipped if the API itself has reported the absence, such as by `"status": "deleted"`. The missing
 //! objects of one refresh share their evidence through a [`SharedWalk`].
 
 use super::shared_walk::SharedWalk;
-use super::{Existence, proxy};
+use super::{Existence, access, proxy};
 use crate::declaration::{Operation, Resource};
 use crate::exchange::origin::Wording;
 use crate::exchange::{Exchange, Retries};
@@ -78,6 +78,9 @@ pub(super) async fn verify_absence(
     }
 
     // Step 3.
+    if listed == Listed::Unknown {
+        Box::pin(access::check_list(resource, exchange, known)).await?;
+    }
     if !proxy::is_suspect(resource, &missing) {
         return Ok(Existence::Gone);
     }

@@ -178,7 +178,7 @@ pub(super) fn probes(
     probes
 }
 
-fn list_request(
+pub(super) fn list_request(
     declaration: &'static Resource,
     exchange: &Exchange<'_>,
     known: &Value,

@@ -14,10 +14,11 @@ use crate::convergence::Theirs;
 use crate::declaration::{Attribute, Operation};
 use crate::exchange::check_types;
 use crate::failure::Failure;
+use crate::private_state::{Seen, Underway};
 use crate::resource::preserve::read_first;
 use crate::resource::side_effects::erased;
 use crate::resource::state::interrupted;
-use crate::resource::state::settle::{self, Enforced, Written};
+use crate::resource::state::settle::{self, Written};
 use crate::resource::waiting::{self, Done, NO_EARLIER_STATE};
 use crate::resource::write::{self, FollowUp, Write, follow_ups, renewed_secrets};
 use crate::resource::{identity, members};
@@ -27,13 +28,12 @@ use crate::wire::response::Decoded;
 use tfsdk::Value;
 use tfsdk::resource::CreateResponse;
 
-/// Runs the steps above. Returns the values that the server has kept against the plan even after a second write, which
-/// `origin` then does not take as a sign that the create has returned an existing object.
+/// Runs the steps above.
 pub(super) async fn complete_created(
     creation: &Creation<'_>,
     mut object: NewObject,
     response: &mut CreateResponse,
-) -> Result<Vec<Enforced>, Failure> {
+) -> Result<(), Failure> {
     let (resource, exchange) = (creation.resource, creation.exchange);
     let decision = creation.decision;
     let content = creation.content();
@@ -49,7 +49,7 @@ pub(super) async fn complete_created(
         // Terraform was interrupted, so the remaining steps are not sent.
         interrupted::learn_from_last_response(resource, content, &object.state, object.last_seen());
         interrupted::fail_if_create_incomplete(resource, creation.config, object.state, response)?;
-        return Ok(Vec::new());
+        return Ok(());
     };
     object.read = waited.object.or(object.read);
     // An asynchronous create has left no object to read until its wait ended, so its id is checked here.
@@ -63,7 +63,6 @@ pub(super) async fn complete_created(
     let sent_members = add_members(creation, &mut object.state, response).await?;
     let has_written_again = sent_follow_ups || sent_members;
 
-    let mut enforced = Vec::new();
     let stored = read_back(
         creation,
         &mut object,
@@ -72,7 +71,7 @@ pub(super) async fn complete_created(
     )
     .await;
     match stored {
-        Ok(Some(stored)) => enforced = save_state(creation, &object, stored, response).await?,
+        Ok(Some(stored)) => save_state(creation, &object, stored, response).await?,
         // No response has the object, as may happen without a read operation. The saved state stays.
         Ok(None) => {}
         // Ctrl-C has ended the read. All writes have succeeded, so a warning is enough.
@@ -90,7 +89,7 @@ pub(super) async fn complete_created(
     let diagnostics = &mut response.diagnostics;
     write::check::warn_of_uncarried(resource, exchange, decision, diagnostics);
     erased::warn_of_erased(resource, exchange, &object.state, decision, diagnostics).await;
-    Ok(enforced)
+    waiting::saved::check_unfollowed_task(resource, decision, &mut Value::Null)
 }
 
 /// Waits until the object is ready; `None` when Terraform asked to stop.
@@ -100,7 +99,16 @@ async fn await_created(
     response: &mut CreateResponse,
 ) -> Result<Option<Done>, Failure> {
     let resource = creation.resource;
-    let (underway, state) = (&object.underway, &object.state);
+    let state = &object.state;
+    let seen = match (&object.read, object.last_seen()) {
+        (Some(read), _) => Seen::Read(Box::new(read.clone())),
+        (None, Some(returned)) => Seen::Response(Box::new(returned.clone())),
+        (None, None) => Seen::Nothing,
+    };
+    let underway = &Underway {
+        seen,
+        ..object.underway.clone()
+    };
     let error = match waiting::wait(
         resource,
         creation.exchange,
@@ -223,7 +231,7 @@ async fn save_state(
     object: &NewObject,
     stored: Decoded,
     response: &mut CreateResponse,
-) -> Result<Vec<Enforced>, Failure> {
+) -> Result<(), Failure> {
     let (resource, declaration) = (creation.resource, creation.declaration);
     let (exchange, config) = (creation.exchange, creation.config);
     // Values that only the create's response had, such as a secret key, are kept although `stored` lacks them.
@@ -248,5 +256,5 @@ async fn save_state(
     // If sending a value again has left the object failed, that is reported only once the state is saved.
     exchange.ledger().check_waits()?;
     Box::pin(dropped::check_none_dropped(creation, &object.state)).await?;
-    Ok(settled.enforced)
+    Ok(())
 }

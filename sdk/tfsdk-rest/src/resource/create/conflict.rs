@@ -9,17 +9,17 @@
 //! | `AsAnswered` | assigned | The create must return another object | The create is sent, unless several match |
 //!
 //! `Refuse` is `on_conflict: error` in the mapping. An id is *assigned* if the API chooses it, and the check then needs
-//! the mapping's `find`, or a resource that is read from its list. By default, settings that always exist are not
+//! the mapping's `find`, or a list. By default, settings that always exist are not
 //! checked. The result is a [`Before`], with which later steps tell the new object from an older one.
 
 use super::adopt::{self, Adoption, as_state, existing};
 use super::creation::Creation;
-use crate::declaration::{OnConflict, OnDestroy, Resource};
+use crate::declaration::{OnConflict, OnDestroy, Resource, Safeguard};
 use crate::exchange::Exchange;
 use crate::failure::{Failure, Observation};
 use crate::resource::concurrency::lock::{self, Lock};
 use crate::resource::identity::object_key::object_key;
-use crate::resource::lookup::in_list::{self, Listed};
+use crate::resource::lookup::in_list::{self, Listed, Pages, Seen};
 use crate::resource::lookup::occupant;
 use crate::resource::{RestResource, absence, identity};
 use crate::schema::is_valid;
@@ -41,7 +41,7 @@ pub(super) enum Before {
     /// sent, but must not return this one.
     Namesake(Value),
     /// The list had objects with these ids, so the create must return another.
-    Listed(Vec<Value>),
+    Listed { ids: Vec<Value>, is_complete: bool },
     /// An object was adopted, and nothing is left to create.
     Adopted,
 }
@@ -52,6 +52,21 @@ impl Before {
             Self::Namesake(namesake) => Some(namesake),
             _ => None,
         }
+    }
+
+    /// Whether the list had `object` before the create. The server may use an id again that this run has deleted since.
+    pub(super) fn was_listed(
+        &self,
+        declaration: &'static Resource,
+        exchange: &Exchange<'_>,
+        object: &Value,
+    ) -> bool {
+        let (Self::Listed { ids, .. }, Some(name)) = (self, identity::own_id(declaration)) else {
+            return false;
+        };
+        let id = at(object, name);
+        let deletions = exchange.client.deletions.of(declaration.type_name);
+        !id.is_null() && ids.contains(id) && !deletions.has_id(id)
     }
 
     pub(super) fn is_namesake(&self, declaration: &'static Resource, object: &Value) -> bool {
@@ -128,24 +143,30 @@ async fn look_for_namesake(
     }
 }
 
-/// Notes the ids that exist, if the resource reads its whole list anyway.
+/// Notes the ids that exist: those of the first page, or all if the resource reads its whole list anyway.
 async fn list_existing(
     declaration: &'static Resource,
     exchange: &Exchange<'_>,
     plan: &Value,
 ) -> Before {
-    let read = declaration.binding.read.as_ref();
-    let is_read_from_list = read.is_some_and(|read| !read.among.is_empty());
-    let is_needed =
-        is_read_from_list && needs_free_id(declaration) && !exchange.client.is_inspected();
+    let is_needed = exchange.has(Safeguard::ExistingObjects)
+        && needs_free_id(declaration)
+        && in_list::collection(declaration).is_some()
+        && !exchange.client.is_inspected();
     let Some(name) = identity::own_id(declaration).filter(|_| is_needed) else {
         return Before::Unknown;
     };
-    let mut ids = in_list::listed_ids(declaration, exchange, plan, name).await;
-    // The list may lag behind the delete of a replacement, whose id the server may use again.
-    let deletions = exchange.client.deletions.of(declaration.type_name);
-    ids.retain(|id| !id.is_null() && !deletions.has_id(id));
-    Before::Listed(ids)
+    let read = declaration.binding.read.as_ref();
+    let pages = if read.is_some_and(|read| !read.among.is_empty()) {
+        Pages::All
+    } else {
+        Pages::First
+    };
+    let (ids, seen) = in_list::listed_ids(declaration, exchange, plan, name, pages).await;
+    Before::Listed {
+        ids,
+        is_complete: seen != Seen::Part,
+    }
 }
 
 /// Reads the object with the configured id, and decides whether a failure of that read stops the create.

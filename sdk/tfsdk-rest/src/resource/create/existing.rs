@@ -1,30 +1,29 @@
-//! Refuses an object that the create has not made, so that no destroy deletes it. Unlike the signs of `origin`, this
-//! evidence does not depend on the object's values.
+//! Refuses an object that the create has not made, so that no destroy deletes it. Another value than the configured one
+//! is no evidence, since the server may have chosen it.
 //!
 //! | Safeguard | Evidence |
 //! | --- | --- |
 //! | `existing_on_200` | The create returned 200, where the API has a 201 for a new object |
-//! | `existing_objects` | The API has assigned the same id to another resource in this run, or its list had that id before |
+//! | `existing_objects` | The object is older than the request, its list had that id before, or another resource has got it in this run |
 
 use super::conflict::{self, Before};
-use super::creation::Creation;
-use super::observations;
+use super::creation::{Creation, NewObject};
+use super::{age, observations};
 use crate::declaration::{OnConflict, Safeguard};
 use crate::failure::{Failure, Observation};
 use crate::resource::identity::{self, instances};
 use crate::resource::import;
 use crate::resource::lookup::occupant;
-use crate::value::at;
 use tfsdk::Value;
 use tfsdk::resource::CreateResponse;
 
-/// `state` has the id that the create has led to.
+/// `object` has the id that the create has led to.
 pub(super) fn refuse_existing(
     creation: &Creation<'_>,
-    state: &Value,
+    object: &NewObject,
     response: &mut CreateResponse,
 ) -> Result<(), Failure> {
-    let declaration = creation.declaration;
+    let (declaration, state) = (creation.declaration, &object.state);
     if !conflict::needs_free_id(declaration) || declaration.binding.on_conflict == OnConflict::Adopt
     {
         return Ok(());
@@ -35,6 +34,8 @@ pub(super) fn refuse_existing(
         "that another resource has just created"
     } else if was_listed(creation, state) {
         "that the API's list had before"
+    } else if is_older(creation, object) {
+        "that is older than the request"
     } else {
         return Ok(());
     };
@@ -65,16 +66,21 @@ fn belongs_to_sibling(creation: &Creation<'_>, state: &Value) -> bool {
 }
 
 fn was_listed(creation: &Creation<'_>, state: &Value) -> bool {
-    let (Before::Listed(ids), Some(name)) =
-        (&creation.before, identity::own_id(creation.declaration))
-    else {
-        return false;
-    };
-    creation.exchange.has(Safeguard::ExistingObjects) && ids.contains(at(state, name))
+    creation
+        .before
+        .was_listed(creation.declaration, creation.exchange, state)
+}
+
+fn is_older(creation: &Creation<'_>, object: &NewObject) -> bool {
+    // The response to an asynchronous create describes the task.
+    let may_have_existed = creation.before != Before::Vacant && !object.underway.has_tasks();
+    let found = object.last_seen().filter(|_| may_have_existed);
+    creation.exchange.has(Safeguard::ExistingObjects)
+        && found.is_some_and(|found| age::is_certainly_older(creation, &found.value))
 }
 
 /// Keeps the object out of the state. There it would be tainted, and the next apply would delete it.
-pub(super) fn unsaved(
+fn unsaved(
     creation: &Creation<'_>,
     state: &Value,
     failure: Failure,
@@ -95,7 +101,5 @@ pub(super) fn unsaved(
         ),
         None => failure.for_maintainer(
             "if a list can find the object, give the resource `find`, and set its `on_conflict` to `error`. The \
-             provider then searches before it sends the create.",
-        ),
-    }
+             provider then searches before it sends the create.", ), }
 }

@@ -20,7 +20,7 @@ use super::id_errors::{self, Unusable};
 use super::{body, changed_id, confirm, find, observations, orphans, response};
 use crate::convergence::{Against, compare};
 use crate::declaration::Step;
-use crate::failure::Failure;
+use crate::failure::{Failure, Warning};
 use crate::private_state::Recovery;
 use crate::resource::identity;
 use crate::resource::identity::evidence::{Evidence, Source, WHOLE_BODY};
@@ -45,7 +45,7 @@ pub(super) async fn identify_created(
     {
         let type_name = declaration.type_name;
         let summary = format!("A value of the new {type_name} could not be converted");
-        response.diagnostics.warning(summary, failure.to_string());
+        Warning::UnreadableValue.report(summary, failure.to_string(), &mut response.diagnostics);
     }
 
     if identity::is_complete(declaration, &object.state) {

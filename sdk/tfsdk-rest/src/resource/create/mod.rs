@@ -2,10 +2,10 @@
 //! later update or delete somebody else's object. The steps, for `name = "Tea"`:
 //!
 //! ```text
-//! conflict   GET /drinks?name=Tea -> []                   no such object exists yet
+//! conflict   GET /drinks -> []                            no such object exists yet
 //! send       POST /drinks {"name": "Tea"} -> 201 {"id": 7}
 //! identify   GET /drinks/7 -> {"name": "Tea"}             only if the id is in doubt
-//! origin     is the object older than the request?
+//! existing   did the list have that id, or is the object older than the request?
 //! complete   wait, send what only an update can set, read back, and save the state
 //! ```
 //!
@@ -30,12 +30,13 @@
 //! | Is it the id of something else, such as a first revision? | `other_type` |
 //! | What if the API has not used the configured id? | `changed_id` |
 //! | What is reported if no id leads to the object, and which mapping key would help? | `id_errors`, `observations` |
-//! | Did the API return an existing object? | `existing`, `origin`, `signs` |
+//! | Did the API return an existing object? | `existing`, `age` |
 //! | Which waits and further writes finish the object? | `complete` |
 //! | Must it be read once more? | `read_back` |
 //! | Has the server dropped a create-only value? | `dropped` |
 
 mod adopt;
+mod age;
 mod body;
 mod changed_id;
 mod complete;
@@ -48,13 +49,11 @@ mod find;
 mod id_errors;
 mod identify;
 mod observations;
-mod origin;
 mod orphans;
 mod other_type;
 mod read_back;
 pub(crate) mod response;
 mod send;
-mod signs;
 pub(crate) mod singleton;
 
 use super::concurrency::lock;
@@ -171,8 +170,7 @@ async fn identify_and_complete(
     response: &mut CreateResponse,
 ) -> Result<(), Failure> {
     let object = identify::identify_created(creation, response).await?;
-    existing::refuse_existing(creation, &object.state, response)?;
-    let origin_warning = origin::check_origin(creation, &object, response)?;
+    existing::refuse_existing(creation, &object, response)?;
     response.created(object.state.clone());
     orphans::warn_of_duplicates(creation, &object.state, &mut response.diagnostics);
     let first_state = object.state.clone();
@@ -188,13 +186,7 @@ async fn identify_and_complete(
         ))
         .await;
     }
-    // This warning comes last, because the completion may show that the server itself has chosen the differing values.
-    if let Some(origin_warning) = origin_warning {
-        // The values that the server has kept against the plan, even after a second write.
-        let enforced = completed.as_deref().unwrap_or_default();
-        origin_warning.report(enforced, &mut response.diagnostics);
-    }
-    completed.map(drop)
+    completed
 }
 
 /// The response to the create; `None` if a conflict was resolved by adopting the other object.

@@ -13,7 +13,7 @@ use super::creation::Creation;
 use crate::convergence::{is_proven_equal, is_respelled};
 use crate::declaration::{Attribute, Kind, Resource};
 use crate::exchange::Retries;
-use crate::failure::Failure;
+use crate::failure::{Failure, Warning};
 use crate::resource::identity::likeness::Likeness;
 use crate::resource::identity::object_key::object_key;
 use crate::resource::identity::{self, instances};
@@ -98,12 +98,11 @@ pub(super) fn warn_of_duplicates(
     }
     let count = count_of(&others);
     let hint = import::import_hint(declaration, creation.exchange, &others);
-    diagnostics.warning(
+    Warning::Waived.report(
         format!("{} may have been created twice", declaration.type_name),
         format!(
             "The create was repeated after a 503. Besides the new object, the API has {count} with the configured \
-             values{hint}. Delete such an object only if it did not exist before this apply."
-        ),
+             values{hint}. Delete such an object only if it did not exist before this apply." ), diagnostics,
     );
 }
 
@@ -141,6 +140,7 @@ fn may_be_orphan(create: Write<'_>, before: &Before, object: &Value) -> bool {
         creation_time(plan).is_none() && creation_time(object).is_some_and(CreationTime::is_old);
     if is_old
         || before.is_namesake(declaration, object)
+        || before.was_listed(declaration, create.exchange, object)
         || instances::is_created_in_this_run(declaration, create.exchange.client, object)
     {
         return false;

@@ -3,16 +3,17 @@
 //! ```text
 //! POST /pages {"title": "Tea"} -> {"id": 31, "revision": 1}     lacks `title`, so the id is checked
 //! GET /pages/31                -> 404, or another page
-//! GET /pages                   -> [{"id": 7, "title": "Tea"}]   so the state gets id = 7, with a warning
+//! GET /pages                   -> [{"id": 7, "title": "Tea"}]   it was not listed before, so the state gets id = 7
 //! ```
 //!
 //! `confirm` calls this file twice: to decide whether an id needs a read, and to search the list if that read shows a
 //! wrong id.
 
+use super::conflict::Before;
 use super::creation::{Creation, NewObject};
 use super::{id_errors, observations};
-use crate::declaration::{Attribute, Sent};
-use crate::failure::Failure;
+use crate::declaration::{Attribute, Safeguard, Sent};
+use crate::failure::{Failure, Warning};
 use crate::resource::identity;
 use crate::resource::identity::evidence::Evidence;
 use crate::resource::identity::likeness::Likeness;
@@ -47,7 +48,7 @@ pub(super) fn may_be_of_other_type(
 }
 
 /// Replaces a wrong returned id with that of the only listed object that has the configured values. Fails with
-/// `wrong_id_error` if there is no such object, or if the id is configured and so must not change.
+/// `wrong_id_error` if there is no such object, if it may have existed before, or if the id is configured.
 pub(super) async fn identify_by_values(
     creation: &Creation<'_>,
     evidence: &Evidence,
@@ -62,10 +63,23 @@ pub(super) async fn identify_by_values(
     let Some(id) = id_of_only_match(creation, evidence, object).await else {
         return Err(wrong_id_error);
     };
+    // With `find`, the list was searched before the create too.
+    let is_new = declaration.binding.find.is_some()
+        || matches!(
+            creation.before,
+            Before::Listed {
+                is_complete: true,
+                ..
+            }
+        );
+    let exchange = creation.exchange;
+    if !is_new && exchange.has(Safeguard::ExistingObjects) && !exchange.client.is_inspected() {
+        return Err(wrong_id_error);
+    }
     let returned = creation.shown_ids(&object.state);
     object.replace_id(declaration, evidence.name, id);
-    // With `find`, the list was searched before the create too, so the match is known to be new and needs no warning.
-    if declaration.binding.find.is_some() {
+    if is_new {
+        exchange.log("the create returned another id, so the new object was found in the list");
         return Ok(());
     }
     let note = Failure::new(format!(
@@ -77,7 +91,7 @@ pub(super) async fn identify_by_values(
     let note = id_errors::with_id_advice(creation, note, observations::suggest_id_source(creation));
     let type_name = declaration.type_name;
     let summary = format!("{type_name} was identified by its values");
-    response.diagnostics.warning(summary, note.to_string());
+    Warning::Waived.report(summary, note.to_string(), &mut response.diagnostics);
     Ok(())
 }
 
@@ -96,7 +110,11 @@ async fn id_of_only_match(
         Likeness::is_match,
     );
     let mut matches = Box::pin(matches).await;
-    matches.retain(|listed| !creation.before.is_namesake(declaration, listed));
+    let before = &creation.before;
+    matches.retain(|listed| {
+        !before.is_namesake(declaration, listed)
+            && !before.was_listed(declaration, creation.exchange, listed)
+    });
     let [only] = matches.as_slice() else {
         return None;
     };

@@ -74,14 +74,13 @@ pub(super) async fn delete(
         prepared_state.map_err(|failure| with_earlier_requests(&exchange, failure))?;
     let decision = write::decision(declaration, Content::unchanged(&prepared_state));
     let write = Write::new(resource, &exchange, operation, &known, &decision);
-    let outcome = Box::pin(send_and_wait(write, prior, diagnostics)).await;
-    let outcome = outcome.map_err(|failure| with_earlier_requests(&exchange, failure))?;
-
+    // A parallel create may get the id as soon as the server has freed it.
     if let Some(name) = identity::own_id(declaration) {
         let deletions = exchange.client.deletions.of(declaration.type_name);
         deletions.add_id(at(&known, name).clone());
     }
-
+    let outcome = Box::pin(send_and_wait(write, prior, diagnostics)).await;
+    let outcome = outcome.map_err(|failure| with_earlier_requests(&exchange, failure))?;
     // A request after the delete, such as a purge, may be what removes the object. So it precedes the wait.
     follow_ups::after_delete(resource, &exchange, &known, decision.content()).await?;
     if outcome == Outcome::MayLinger {
@@ -119,7 +118,6 @@ async fn send_and_wait(
     }
     let outcome = match reply {
         Reply::Gone(failure) => {
-            Box::pin(absence::anonymous::rule_out(resource, exchange, known)).await?;
             absence::destroy::confirm_deleted(write, failure, diagnostics).await?;
             Outcome::Gone
         }

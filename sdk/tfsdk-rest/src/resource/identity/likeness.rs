@@ -45,12 +45,6 @@ impl Likeness {
         likeness
     }
 
-    /// Compares all `attributes`, including the id.
-    pub(crate) fn of_all(attributes: &[Attribute], expected: &Value, found: &Value) -> Self {
-        let no_id = "";
-        Self::of(attributes, no_id, expected, found)
-    }
-
     fn count(&mut self, name: &str, expected: &str, found: &str) {
         if expected == found || fold(expected) == fold(found) {
             self.same += 1;

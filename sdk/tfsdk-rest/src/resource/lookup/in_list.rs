@@ -43,6 +43,13 @@ pub(crate) enum Seen {
     AllElements,
 }
 
+/// How much of a list to request.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Pages {
+    First,
+    All,
+}
+
 /// What a list shows of one object.
 pub(crate) struct Listing {
     pub listed: Listed,
@@ -162,18 +169,19 @@ pub(crate) async fn listed_ids(
     exchange: &Exchange<'_>,
     known: &Value,
     id_attribute: &str,
-) -> Vec<Value> {
+    pages: Pages,
+) -> (Vec<Value>, Seen) {
     let mut parents = known.clone();
     put(&mut parents, id_attribute, Value::Null);
     let mut ids = Vec::new();
-    each_listed(declaration, exchange, known, |object, _| {
+    let seen = each_in_pages(declaration, exchange, known, pages, |object, _| {
         if !has_other_parent(declaration, &parents, &object) {
             ids.push(at(&object, id_attribute).clone());
         }
         ControlFlow::Continue(())
     })
     .await;
-    ids
+    (ids, seen)
 }
 
 /// Calls `visit` with each listed object and its JSON. Skips those that are marked as deleted, or are of another
@@ -182,6 +190,16 @@ pub(crate) async fn each_listed(
     declaration: &'static Resource,
     exchange: &Exchange<'_>,
     known: &Value,
+    visit: impl FnMut(Value, &Json) -> ControlFlow<()>,
+) -> Seen {
+    each_in_pages(declaration, exchange, known, Pages::All, visit).await
+}
+
+async fn each_in_pages(
+    declaration: &'static Resource,
+    exchange: &Exchange<'_>,
+    known: &Value,
+    pages: Pages,
     mut visit: impl FnMut(Value, &Json) -> ControlFlow<()>,
 ) -> Seen {
     let (attributes, soft_delete) = (declaration.attributes, declaration.binding.soft_delete);
@@ -192,6 +210,9 @@ pub(crate) async fn each_listed(
     let Ok(mut elements) = Elements::new(exchange, list, &arguments, None) else {
         return Seen::Part;
     };
+    if pages == Pages::First {
+        elements.limit_to_one_request();
+    }
     loop {
         match elements.next().await {
             Ok(Found::Element(element))

@@ -7,9 +7,9 @@
 //! | `200 {"status": "deleted"}` with `soft_delete`, or a list or map that lacks the object | `Absent` |
 //! | 404, `200 null`, `200 []` | `NotFound` |
 //! | 403, if the mapping lists it under `gone` | `Denied` |
-//! | `200 {"error": "…"}`, an empty body, any other status | An error |
+//! | `200 {"error": "…"}`, `200 {}`, an empty body, any other status | An error |
 
-use super::Lookup;
+use super::{Lookup, is_no_object};
 use crate::declaration::{Method, Operation, Resource, SoftDelete};
 use crate::exchange::{Accepted, Exchange, Reply, further_reads};
 use crate::failure::Failure;
@@ -40,6 +40,16 @@ pub(super) async fn main_read(
         reply => reply.accepted()?,
     };
     let lookup = interpret_success(declaration, exchange, read, &accepted)?;
+    if matches!(&lookup, Lookup::Found(found) if is_no_object(declaration, exchange, known, found))
+    {
+        let failure = Failure::new(format!("{} returned {}, but none of the object's values.", accepted.call, accepted.response.status_text()))
+.advise(
+"Check the provider's `endpoint` and any proxy in front of the API, and try again. If the object was \
+ deleted outside Terraform, remove it with `terraform state rm`.",
+)
+.for_maintainer("if the API responds so for a missing object, add the status and the body to the resource's `gone`.");
+        return Err(failure.transient());
+    }
     if !matches!(lookup, Lookup::NotFound(_)) {
         return Ok(lookup);
     }

@@ -11,15 +11,17 @@
 //! | Question | Module |
 //! | --- | --- |
 //! | What does a refresh put into the state and the private state? | `refresh` |
-//! | Does the response to the main read have the object? | `main_read` |
+//! | Does the response to the main read have the object? | `main_read`, `blank` |
 //! | Can one shared list request replace the reads of a refresh? | `from_list` |
 //! | Does the server return a list in random order? | `shuffled` |
 
+mod blank;
 mod from_list;
 mod main_read;
 mod refresh;
 mod shuffled;
 
+pub(super) use blank::is_no_object;
 pub(super) use refresh::refresh;
 pub(super) use shuffled::finds_shuffled;
 

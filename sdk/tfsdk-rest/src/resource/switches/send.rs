@@ -22,7 +22,7 @@ use crate::schema::timeouts::LIMIT;
 use crate::value::is_zero;
 use crate::wire::request::{Decision, Phase};
 use tfsdk::Value;
-use tfsdk_conventions::status::{self, State};
+use tfsdk_conventions::status::{self, Activity};
 
 /// A switch that the server has accepted.
 struct SentSwitch<'a> {
@@ -218,7 +218,7 @@ impl Switching<'_> {
     /// Whether the current value is one such as `STARTING`: no switch sets it, and it is not a failure.
     fn is_transitional(&self, address: &str) -> bool {
         let value = &self.current[address];
-        let has_failed = value.as_str().map(status::of_object) == Some(State::Failed);
+        let has_failed = value.as_str().map(status::activity) == Some(Activity::Failed);
         !has_failed && self.routes.leading_to(address, value).is_none()
     }
 }

@@ -154,6 +154,7 @@ pub(super) async fn update_locked(
     if let Err(failure) = outcome {
         return Err(failed::complete_state(update, &members, failure, response).await);
     }
+    saved::check_unfollowed_task(resource, decision, &mut response.state)?;
     resent_secrets::check_not_reset(resource, exchange, decision, &mut response.state)?;
     // A new secret is an error only if a plan has promised the old one.
     renewed.retain(|name| is_planned && member(plan, name).is_wholly_known());

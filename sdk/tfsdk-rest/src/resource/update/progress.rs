@@ -12,6 +12,7 @@ use crate::convergence::{keep_secrets, renew_secrets};
 use crate::declaration::{Operation, Resource, Step};
 use crate::exchange::Accepted;
 use crate::failure::Failure;
+use crate::private_state::Seen;
 use crate::resource::state::settle::fill_unknown;
 use crate::resource::waiting::{self, consistency};
 use crate::resource::{create, identity};
@@ -107,13 +108,14 @@ pub(super) async fn await_update(
 ) -> Result<Waited, Failure> {
     let (resource, exchange, request) = (update.resource, update.exchange, update.request);
     let (declaration, arguments) = (resource.declaration, &progress.arguments);
-    let underway = waiting::underway(resource, Step::Update, exchange, accepted, arguments);
+    let mut underway = waiting::underway(resource, Step::Update, exchange, accepted, arguments);
     // A response that starts a task does not show its result.
     if underway.has_tasks() {
         progress.returned = None;
     }
     // The state gets the returned values now, in case the wait fails.
     if let Some(returned) = &progress.returned {
+        underway.seen = Seen::Response(Box::new(returned.clone()));
         copy_if_unknown(
             &returned_attributes(declaration),
             request.plan,

@@ -49,6 +49,11 @@ pub(crate) fn lag(declaration: &'static Resource, exchange: &Exchange<'_>) -> Du
     mapped.max(exchange.client.first_pause() * 30)
 }
 
+/// How long a status is polled that may be work, and may as well last: a minute, unless the mapping allows more.
+pub(crate) fn patience(declaration: &'static Resource, exchange: &Exchange<'_>) -> Duration {
+    lag(declaration, exchange) * 4
+}
+
 /// How much of [`lag`] is left for an object that no refresh has found since its create. `None` for any other object.
 pub(crate) fn lag_left(resource: &RestResource, exchange: &Exchange<'_>) -> Option<Duration> {
     let created = instances::unread_since(&resource.private)?;

@@ -7,8 +7,8 @@
 //! GET /drinks/7    -> {"status": "deleting"}, …, 404                   `wait_gone`
 //! ```
 
-use super::NO_EARLIER_STATE;
 use super::status::{StatusWait, status_of};
+use super::{NO_EARLIER_STATE, settling};
 use crate::declaration::{Resource, Sign, Step, Wait, until_gone};
 use crate::exchange::Exchange;
 use crate::exchange::poll::WaitFailure;
@@ -43,21 +43,32 @@ pub(crate) async fn await_blocking_operation(
 ) -> Result<Unblocked, Failure> {
     let declaration = resource.declaration;
     let mut waits = declaration.binding.waits.iter();
-    let Some(wait) =
-        waits.find(|wait| matches!(wait.sign, Sign::Attribute(_)) && !wait.done.is_empty())
-    else {
+    let declared =
+        waits.find(|wait| matches!(wait.sign, Sign::Attribute(_)) && !wait.done.is_empty());
+    let is_judged = settling::applies(declaration, exchange) && declaration.binding.read.is_some();
+    if declared.is_none() && !is_judged {
         return Err(refusal);
-    };
+    }
     let Some(current) = read::fetch(declaration, exchange, prior).await? else {
         return Ok(Unblocked::ObjectGone);
     };
-    let is_final = |status: String| !matches!(as_listed(wait, &status, None), Verdict::Unknown(_));
-    if status_of(wait, &current.value).is_none_or(is_final) {
-        return Err(refusal);
-    }
-    // As after a create, any final status ends this wait. After a delete, it would wait for the object to be gone.
-    let status_wait = StatusWait::new(wait, Step::Create, NO_EARLIER_STATE);
-    match status_wait.poll(resource, exchange, prior, None).await {
+    let waited = match declared {
+        Some(wait) => {
+            let is_final =
+                |status: String| !matches!(as_listed(wait, &status, None), Verdict::Unknown(_));
+            if status_of(wait, &current.value).is_none_or(is_final) {
+                return Err(refusal);
+            }
+            // As after a create, any final status ends this wait. After a delete, it would wait for the object to be gone.
+            let status_wait = StatusWait::new(wait, Step::Create, NO_EARLIER_STATE);
+            status_wait.poll(resource, exchange, prior, None).await
+        }
+        None => {
+            let waited = settling::await_earlier_work(resource, exchange, &current.value, prior);
+            Box::pin(waited).await.ok_or(refusal)?
+        }
+    };
+    match waited {
         Ok(_) | Err(WaitFailure::Failed(..)) => Ok(Unblocked::MayRetry),
         // The status could not be read, perhaps because the blocking operation has deleted the object.
         Err(WaitFailure::Fault(failure)) => {

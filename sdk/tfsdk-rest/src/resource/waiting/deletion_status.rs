@@ -1,7 +1,7 @@
 //! Reads an object after its delete was accepted, and says how far the deletion has come. `known` is its state before the
 //! delete. `lingering` polls with this.
 
-use super::consistency;
+use super::{consistency, own_status};
 use crate::declaration::Resource;
 use crate::exchange::Exchange;
 use crate::failure::Failure;
@@ -13,6 +13,7 @@ use crate::value::untyped;
 use crate::wire::response::{Deletion, with_own_statuses};
 use std::time::Duration;
 use tfsdk::Value;
+use tfsdk::value::json::Json;
 
 /// The wait ends this long before the timeout, so that it can say what it has seen.
 const MARGIN: Duration = Duration::from_millis(500);
@@ -43,21 +44,49 @@ pub(super) async fn read_deletion(
         return Ok(None);
     };
     // The raw response is preferred, because it may have a status for which there is no attribute.
-    let as_json = |value| untyped::json(value).unwrap_or_default();
     let mut raw = reader.into_captured().json;
     if raw.is_null() || !reads_single_object(declaration) {
-        raw = as_json(&found.value);
+        raw = untyped::json(&found.value).unwrap_or_default();
     }
-    // The statuses of other things, such as `backup_status`, say nothing about this deletion.
-    let before = with_own_statuses(declaration.type_name, &as_json(known));
-    let after = with_own_statuses(declaration.type_name, &raw);
     let id = identity::own_id(declaration).unwrap_or_default();
     let likeness = Likeness::of(declaration.attributes, id, known, &found.value);
     // A new object has taken the id, or the delete has reset a setting.
-    if Deletion::of(&after) == Deletion::Unmarked && likeness.is_another() {
+    if Deletion::of(&with_own_statuses(declaration.type_name, &raw)) == Deletion::Unmarked
+        && likeness.is_another()
+    {
         return Ok(None);
     }
-    Ok(Some(Deletion::since(&before, &after)))
+    Ok(Some(deletion_of(
+        declaration,
+        exchange,
+        known,
+        (&found.value, &raw),
+    )))
+}
+
+/// The progress that `object`, whose JSON is `raw`, shows: by the words for a deletion, or else by a change.
+pub(super) fn deletion_of(
+    declaration: &'static Resource,
+    exchange: &Exchange<'_>,
+    known: &Value,
+    (object, raw): (&Value, &Json),
+) -> Deletion {
+    // The statuses of other things, such as `backup_status`, say nothing about this deletion.
+    let before = with_own_statuses(
+        declaration.type_name,
+        &untyped::json(known).unwrap_or_default(),
+    );
+    let stated = Deletion::since(&before, &with_own_statuses(declaration.type_name, raw));
+    if stated != Deletion::Unmarked {
+        return stated;
+    }
+    match own_status::change_by_delete(declaration, known, object) {
+        // Another request of this destroy, such as one that switches the object off, may have caused the change.
+        Deletion::Changed | Deletion::Changing if exchange.ledger().has_written() => {
+            Deletion::Unmarked
+        }
+        changed => changed,
+    }
 }
 
 fn reads_single_object(declaration: &'static Resource) -> bool {

@@ -5,6 +5,8 @@
 //! | --- | --- | --- |
 //! | 404, or another object | none | Done |
 //! | `{"status": "deleted"}` | `Recorded` | Done |
+//! | `{"status": "closed"}`, which was `open` | `Changed` | Done. After a 202, it is first polled while reads may lag |
+//! | `{"status": "closing"}`, which was `open` | `Changing` | Polls while reads may lag. Then done |
 //! | `{"status": "deleting"}` | `Running` | Polls until the timeout |
 //! | `{"status": "delete_failed"}` | `Failed` | An error |
 //! | The object as it was | `Unmarked` | Polls while reads may lag. Then an error, unless the list lacks it |
@@ -81,6 +83,9 @@ async fn poll_until_gone(
     loop {
         match &deletion {
             Deletion::Recorded => return Ok(()),
+            Deletion::Changed if !exchange.ledger().is_processing() => return Ok(()),
+            Deletion::Changed | Deletion::Changing if started.elapsed() >= lag => return Ok(()),
+            Deletion::Changed | Deletion::Changing => {}
             Deletion::Failed(status) => {
                 return Err(Failure::new(format!(
                     "The deletion was accepted, but the object has the status `{}`. {STILL_THERE}",
@@ -108,8 +113,10 @@ async fn poll_until_gone(
             Ok(None) | Err(_) => return Ok(()),
         }
     }
-    if let Deletion::Running(sign) = &deletion {
-        return Err(still_deleting(exchange, sign));
+    match &deletion {
+        Deletion::Running(sign) => return Err(still_deleting(exchange, sign)),
+        Deletion::Recorded | Deletion::Changed | Deletion::Changing => return Ok(()),
+        Deletion::Failed(_) | Deletion::Unmarked => {}
     }
     if is_inspected {
         // The live test deletes many objects of one type, and reads each itself.

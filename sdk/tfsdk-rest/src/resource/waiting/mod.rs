@@ -1,4 +1,4 @@
-//! Waits after a create, an update or a delete (a *step*), as the resource's `waits` declare.
+//! Waits after a create, an update or a delete (a *step*), as the resource's `waits` declare or its status shows.
 //!
 //! ```text
 //! POST /drinks  -> 202, Location: /tasks/9
@@ -13,7 +13,8 @@
 //! | --- | --- |
 //! | Which tasks has a request started, and when have they ended? | `tasks` |
 //! | Which ids do their results give the object? | `results` |
-//! | When is the object's own status final? | `status` |
+//! | What does the object's own status say about a write or a delete? | `own_status` |
+//! | How is it polled, by a declared wait or without one? | `status`, `settling` |
 //! | What does a create or an update leave in the state when its wait fails or is interrupted? | `steps` |
 //! | What does the next run do with a saved wait? | `saved` |
 //! | What does a delete wait for? | `deletion` |
@@ -25,9 +26,11 @@ pub(crate) mod consistency;
 pub(crate) mod deletion;
 mod deletion_status;
 pub(crate) mod lingering;
+pub(crate) mod own_status;
 pub(crate) mod references;
 pub(crate) mod results;
 pub(crate) mod saved;
+pub(crate) mod settling;
 mod status;
 pub(crate) mod steps;
 mod tasks;
@@ -39,7 +42,7 @@ use crate::declaration::{Binding, Resource, Step, Wait};
 use crate::exchange::poll::find::is_unannounced;
 use crate::exchange::poll::{Finished, WaitFailure};
 use crate::exchange::{Accepted, Exchange};
-use crate::failure::Failure;
+use crate::failure::{Failure, Warning};
 use crate::private_state::Underway;
 use crate::wire::response::{Decoded, Deletion};
 use status::StatusWait;
@@ -65,7 +68,8 @@ pub(super) async fn wait(
     known: &Value,
     before: &Value,
 ) -> Result<Done, WaitFailure> {
-    let has_status_wait = polls_object(resource.declaration, exchange, underway);
+    let has_status_wait = polls_object(resource.declaration, exchange, underway)
+        || judges_status(resource.declaration, exchange, underway);
     if underway.tasks.is_empty() && underway.unknown.is_none() && !has_status_wait {
         return Ok(Done::default());
     }
@@ -116,7 +120,14 @@ async fn wait_in_turn(
             .await
             .map_err(WaitFailure::Fault)?;
     }
+    underway.has_finished = underway.has_tasks();
     underway.tasks.clear();
+    if judges_status(declaration, exchange, underway) {
+        done.object = Box::pin(settling::await_settled(
+            resource, exchange, underway, &known,
+        ))
+        .await?;
+    }
     for wait in status_waits(declaration, exchange.is_strict(), underway) {
         saved::save(resource, underway);
         let status_wait = StatusWait::new(wait, underway.step, before);
@@ -177,7 +188,7 @@ pub(super) fn warn_of_unknown(resource: &RestResource, diagnostics: &mut Diagnos
             "An operation on {} may not have succeeded",
             resource.declaration.type_name
         );
-        diagnostics.warning(summary, unknown.to_string());
+        Warning::Waived.report(summary, unknown.to_string(), diagnostics);
     }
 }
 
@@ -208,11 +219,27 @@ pub(super) async fn await_started(
 }
 
 /// Whether a write of `step` may be followed by polls of the object.
-pub(super) fn has_status_wait(declaration: &'static Resource, step: Step) -> bool {
+fn has_status_wait(declaration: &'static Resource, step: Step) -> bool {
     let is_strict = false;
     status_waits(declaration, is_strict, &Underway::after(step))
         .next()
         .is_some()
+}
+
+/// Whether the object's status is judged after an update, by a declared wait or without one.
+pub(super) fn watches_status(declaration: &'static Resource) -> bool {
+    has_status_wait(declaration, Step::Update) || settling::has_judged_status(declaration)
+}
+
+/// Whether `settling` follows this write. The requests around a delete must not be held up by a failed object.
+fn judges_status(
+    declaration: &'static Resource,
+    exchange: &Exchange<'_>,
+    underway: &Underway,
+) -> bool {
+    underway.step != Step::Delete
+        && settling::applies(declaration, exchange)
+        && !polls_object(declaration, exchange, underway)
 }
 
 /// Whether the successful wait for a delete shows that the object is gone. A mere link may have led to the object.

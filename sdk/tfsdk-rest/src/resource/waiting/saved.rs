@@ -13,7 +13,7 @@ use crate::convergence::forget_at;
 use crate::declaration::{Resource, Step};
 use crate::exchange::Exchange;
 use crate::exchange::poll::WaitFailure;
-use crate::failure::Failure;
+use crate::failure::{Failure, Warning};
 use crate::private_state::{Recovery, Underway};
 use crate::resource::create::ORPHAN_ADVICE;
 use crate::resource::write::{DESCEND, SKIP_MEMBERS};
@@ -39,6 +39,40 @@ pub(super) fn clear(resource: &RestResource) {
 
 /// After an update that leaves a wait behind, records the changes of `decision` that no read shows, such as a password.
 pub(crate) fn note_unreadable_changes(resource: &RestResource, decision: &Decision) {
+    let addresses = unreadable_changes(resource, decision);
+    if let Some(underway) = &mut resource.private.get().underway
+        && !addresses.is_empty()
+    {
+        underway.recovery = Recovery::Resend(addresses);
+    }
+}
+
+/// Fails if a write has started a task that cannot be polled, and no read shows all that it changes. `state` then loses
+/// those values, so that the next plan sends them again.
+pub(crate) fn check_unfollowed_task(
+    resource: &RestResource,
+    decision: &Decision,
+    state: &mut Value,
+) -> Result<(), Failure> {
+    let Some(failure) = resource.unfollowed_task.lock().take() else {
+        return Ok(());
+    };
+    let addresses = unreadable_changes(resource, decision);
+    let Some(first) = addresses.first() else {
+        return match resource.declaration.binding.read {
+            Some(_) => Ok(()),
+            None => Err(failure),
+        };
+    };
+    if !state.is_null() {
+        plan_again(resource, &addresses, state);
+    }
+    Err(failure.and(&format!(
+        "No read shows whether the API has stored `{first}`."
+    )))
+}
+
+fn unreadable_changes(resource: &RestResource, decision: &Decision) -> BTreeSet<String> {
     let mut addresses = BTreeSet::new();
     decision.walk(&mut |attribute, chain, step| {
         if !step.effect(attribute).is_change() {
@@ -52,11 +86,7 @@ pub(crate) fn note_unreadable_changes(resource: &RestResource, decision: &Decisi
     });
     // The next refresh finds the object by its keys.
     addresses.retain(|address| !wire::identity(resource.declaration).contains(&address.as_str()));
-    if let Some(underway) = &mut resource.private.get().underway
-        && !addresses.is_empty()
-    {
-        underway.recovery = Recovery::Resend(addresses);
-    }
+    addresses
 }
 
 /// How a resumed wait has ended.
@@ -176,7 +206,11 @@ pub(crate) async fn resume_in_refresh(
         Resumed::Succeeded => find_ids(declaration, exchange, &mut known, diagnostics).await?,
         Resumed::NotCreated(failure) => {
             let text = failure.advise("Terraform does not manage an existing object with this ID. Import it to manage it.");
-            diagnostics.warning(format!("{type_name} was not created"), text.to_string());
+            Warning::Gone.report(
+                format!("{type_name} was not created"),
+                text.to_string(),
+                diagnostics,
+            );
             return Ok(None);
         }
         Resumed::Running(failure) if may_be_tainted(resource, exchange) => {
@@ -189,9 +223,10 @@ pub(crate) async fn resume_in_refresh(
             let text = failure.advise(
                 "The provider refreshes the state from the API. Review the plan before you apply.",
             );
-            diagnostics.warning(
+            Warning::Unfinished.report(
                 format!("An earlier operation on {type_name} did not complete"),
                 text.to_string(),
+                diagnostics,
             );
         }
     }
@@ -222,13 +257,11 @@ async fn find_ids(
         fill(known, &wire::identity(declaration), &found.value);
     }
     if !identity::is_complete(declaration, known) {
-        diagnostics.warning(
+        Warning::LeftBehind.report(
             format!("{} may exist outside Terraform", declaration.type_name),
             format!(
                 "The create operation did not return the object's ID, so Terraform no longer manages the object: \
-                 {ORPHAN_ADVICE}."
-            ),
-        );
+                 {ORPHAN_ADVICE}." ), diagnostics, );
     }
     Ok(())
 }

@@ -111,12 +111,13 @@ fn complete(
         }
     }
     underway.retry_after = accepted.response.asked_pause();
+    underway.is_deferred = accepted.response.status == 202;
     if underway.tasks.is_empty() {
         note_missing_task(resource, exchange, finder, underway);
     }
 }
 
-/// Makes the outcome unknown if the response lacks a declared task, and warns of a task that no wait describes.
+/// Makes the outcome unknown if the response lacks a declared task, and notes a task that no wait describes.
 fn note_missing_task(
     resource: &RestResource,
     exchange: &Exchange<'_>,
@@ -145,7 +146,13 @@ fn note_missing_task(
         && let Some(place) = finder.named_task(is_attribute)
     {
         let place = exchange.shown_text(&place).to_string();
-        *resource.unknown_outcome.lock() = Some(unfollowed(call, &place));
+        exchange.log(&format!(
+            "{call} returned a task in `{place}` that cannot be polled"
+        ));
+        // A read shows whether a create has made its object.
+        if !underway.is_main(Step::Create) || declaration.binding.read.is_none() {
+            *resource.unfollowed_task.lock() = Some(unfollowed(call, &place));
+        }
     }
 }
 

@@ -14,7 +14,7 @@ use crate::exchange::poll::WaitFailure;
 use crate::exchange::{Accepted, Exchange, Reply, Retries};
 use crate::failure::Failure;
 use crate::private_state::Underway;
-use crate::resource::waiting::{self, consistency};
+use crate::resource::waiting::{self, consistency, settling};
 use crate::resource::{RestResource, read};
 use crate::wire::response::{self, Decoded};
 use tfsdk::Value;
@@ -70,7 +70,7 @@ pub(super) fn objects_in_response(write: Write<'_>, accepted: &Accepted) -> Vec<
 
 /// Whether updates are followed by polls of the object's status.
 pub(crate) fn awaits_status(declaration: &'static Resource) -> bool {
-    waiting::has_status_wait(declaration, Step::Update)
+    waiting::watches_status(declaration)
 }
 
 /// Reads the object again, for a limited time, while it `lacks_writes`. Returns the last read, starting from `found`.
@@ -90,6 +90,9 @@ pub(crate) async fn read_until_shown(
     // A 202 has said that the write is still being processed, so the reads get more time.
     if awaits_status(declaration) && exchange.ledger().is_processing() {
         retries = Retries::new(exchange, Some(consistency::lag(declaration, exchange)));
+    }
+    if settling::has_become_pending(declaration, exchange, &found.value) {
+        retries.extend(consistency::patience(declaration, exchange));
     }
     let underway = Underway::after(Step::Update);
     while lacks_writes(&found.value) && retries.pause().await {

@@ -19,6 +19,7 @@ use crate::resource::members::in_parent;
 use crate::resource::ownership::shared_collections;
 use crate::resource::preserve::reads::{WITHOUT_MEMBER, unread};
 use crate::resource::preserve::{before, masks, read_first, unchanged};
+use crate::resource::read::is_no_object;
 use crate::resource::waiting::consistency;
 use crate::value::pointer;
 use crate::wire::request::{Decision, Phase, kind};
@@ -105,6 +106,15 @@ async fn read_to_echo(write: Write<'_>, read: &'static Operation) -> Result<Prep
             reply => reply.accepted().map_err(unread)?,
         };
         let object = object_in_response(write, read, &accepted)?;
+        let converted = exchange.after_hooks(&object).ok().flatten();
+        let shown = response::decode(
+            declaration.attributes,
+            converted.as_ref().unwrap_or(&object),
+            "",
+        );
+        if is_no_object(declaration, exchange, write.arguments, &shown) {
+            return Err(unread(exchange.error_in_success(&accepted, "the object")));
+        }
         let stored = response::decode(declaration.attributes, &object, "").value;
         if before::awaits_newer_read(declaration, exchange, &stored, &mut retries).await? {
             continue;

@@ -26,6 +26,10 @@ pub(crate) enum Deletion {
     Failed(String),
     /// The server has recorded the deletion, but keeps the object: as soft-deleted, or for a grace period.
     Recorded,
+    /// The delete has changed a status or a mark, as from `open` to `closed`.
+    Changed,
+    /// The same for a status that may be work, such as `closing`.
+    Changing,
     /// The object shows no sign of a deletion.
     Unmarked,
 }
@@ -113,6 +117,12 @@ pub(crate) fn with_own_statuses(type_name: &str, object: &Json) -> Json {
         members.retain(|name, _| !is_foreign_status(&fold(name), noun));
     }
     own
+}
+
+/// Whether the property or attribute `name` has the status of an object of the resource type.
+pub(crate) fn is_own_status(type_name: &str, name: &str) -> bool {
+    let (folded, noun) = (fold(name), type_name.rsplit('_').next().unwrap_or_default());
+    names_status(&folded) && !is_foreign_status(&folded, noun)
 }
 
 /// Whether a property is the status of something other than the `noun`. For a disk, `backup_status` is, but `status`,

@@ -32,7 +32,7 @@ mod soft_delete;
 mod walk;
 
 pub(crate) use body::{as_utf_8, parse, parse_quietly};
-pub(crate) use deletion::{Deletion, with_own_statuses};
+pub(crate) use deletion::{Deletion, is_own_status, with_own_statuses};
 pub(crate) use empty_collection::{has_unknown_report, omits_collection, parent_omits_collection};
 pub(crate) use envelope::{undocumented_envelope, unwrap};
 pub(crate) use gone::{

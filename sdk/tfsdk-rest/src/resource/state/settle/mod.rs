@@ -64,13 +64,9 @@ pub(crate) struct Observed {
     pub compared: Compared,
 }
 
-/// An attribute and the value that the server kept, although a repair sent another.
-pub(crate) type Enforced = (&'static str, Value);
-
 /// The result of a write, after its repairs.
 pub(crate) struct Settled {
     pub state: Value,
-    pub enforced: Vec<Enforced>,
     /// Whether a repair has failed to remove values that a refresh hides, such as elements of a shared collection. No plan
     /// would show them again, so the update fails.
     pub has_leftovers: bool,
@@ -120,7 +116,6 @@ pub(crate) async fn settle(
     unconfirmed::note_omitted(written, &observed.compared.differences, &observed.stored);
     Settled {
         state: report_and_save(written, observed, &misfits, diagnostics),
-        enforced: repairs.enforced,
         has_leftovers: repairs.has_leftovers,
     }
 }

@@ -8,13 +8,13 @@
 //! ```
 
 use super::observe::observe_in_any_order;
-use super::{Enforced, Observed, Written};
+use super::{Observed, Written};
 use crate::convergence::keep_secrets;
 use crate::declaration::{Operation, Resource, When};
 use crate::resource::ownership::shared_collections;
 use crate::resource::repair::{self, Round};
 use crate::resource::write::follow_ups;
-use crate::value::{Misfit, declared, member};
+use crate::value::{Misfit, declared};
 use std::collections::BTreeSet;
 use tfsdk::Diagnostics;
 
@@ -29,8 +29,6 @@ pub(super) struct Repairs {
     pub proves_resets: bool,
     /// Those of the read after the last repair, if there was one.
     pub misfits: Option<Vec<Misfit>>,
-    /// The values that the server has kept although a repair sent others.
-    pub enforced: Vec<Enforced>,
     /// The addresses of the values that have had a warning.
     pub warned: BTreeSet<String>,
 }
@@ -93,14 +91,6 @@ impl Repairs {
                 }
             };
             keep_secrets(declaration.attributes, &observed.stored, &mut stored);
-            // `lost` names the attributes whose planned value the server lacked.
-            for name in &repair.lost {
-                let value = member(&stored, name);
-                let has_ignored_repair = value == member(&observed.stored, name);
-                if has_ignored_repair {
-                    self.enforced.push((*name, value.clone()));
-                }
-            }
             *observed = observe_in_any_order(written, stored).await;
             self.proves_resets |= repair.proves_resets();
             // The repair has overwritten the `doubtful` values, although someone else may have changed them.
