@@ -9,7 +9,7 @@ mod transcript;
 pub use request::{Log, Part, Request};
 pub use response::Response;
 pub use store::Store;
-pub use transcript::transcript_file;
+pub use transcript::{copy_requests_to, transcript_file};
 
 use serde_json::{Value as Json, json};
 use std::collections::VecDeque;
@@ -34,6 +34,7 @@ struct Shared<S> {
     queue: Mutex<VecDeque<Response>>,
     respond: Mutex<Respond<S>>,
     transcript: Option<Transcript>,
+    copies: Option<transcript::Copies>,
 }
 
 impl<S: Send + 'static> FakeApi<S> {
@@ -73,6 +74,7 @@ impl<S: Send + 'static> FakeApi<S> {
                 queue: Mutex::default(),
                 respond: Mutex::new(respond),
                 transcript: Transcript::of_this_test(&url),
+                copies: transcript::copies(),
             }),
             url,
         };
@@ -205,6 +207,9 @@ impl<S> Shared<S> {
             queued.unwrap_or_else(|| self.respond.lock().unwrap()(&mut state, &request, &log));
         if let Some(transcript) = &self.transcript {
             transcript.add(&request, &response);
+        }
+        if let Some(copies) = &self.copies {
+            copies.lock().unwrap().push(request.clone());
         }
         log.0.push(request);
         response

@@ -1,9 +1,26 @@
 //! With `TRANSCRIPTS=FOLDER`, writes the requests of each test to a file, so that two builds can be compared.
 
 use crate::{Request, Response};
+use std::cell::RefCell;
 use std::fs::File;
 use std::io::Write;
 use std::path::PathBuf;
+use std::sync::{Arc, Mutex};
+
+pub(crate) type Copies = Arc<Mutex<Vec<Request>>>;
+
+thread_local! {
+    static COPIES: RefCell<Option<Copies>> = const { RefCell::new(None) };
+}
+
+/// Makes the servers that this thread starts from now on add their requests to `copies`.
+pub fn copy_requests_to(copies: Option<Arc<Mutex<Vec<Request>>>>) {
+    COPIES.set(copies);
+}
+
+pub(crate) fn copies() -> Option<Copies> {
+    COPIES.with_borrow(Clone::clone)
+}
 
 pub(crate) struct Transcript {
     file: File,

@@ -24,7 +24,10 @@ impl Generated {
         let add = |name, json: &Json| sources.add(Path::new(name), json.to_string()).unwrap();
         let inputs = Inputs {
             document: add("openapi.json", document),
-            mapping: Some(add("mapping.json", mapping)),
+            mapping: Some(add(
+                "mapping.json",
+                &super::spellings::mapping(document, mapping),
+            )),
             lock: earlier.map_or_else(Lock::default, |one| Lock::of((*one.model).clone())),
             ..Inputs::default()
         };

@@ -8,6 +8,7 @@ use super::judge::{Fault, Judge, Kind, require};
 use super::keys::Feature;
 use super::mapping::mapping;
 use super::server::Server;
+use super::spellings::Core;
 use super::steps::{Step, Transition};
 use super::stops::{StopLog, Tally};
 use super::transcript::{Transcript, private_state};
@@ -17,7 +18,7 @@ use serde_json::{Value as Json, json};
 use std::collections::BTreeSet;
 use std::sync::Arc;
 use tfsdk_rest::observe::Stop;
-use tfsdk_testing::{Action, Core, Failure, Message, Plan};
+use tfsdk_testing::{Action, Failure, Message, Plan};
 
 const WIDGET: &str = "acme_widget.w";
 

@@ -17,7 +17,7 @@ use draw::Draw;
 use std::panic::{AssertUnwindSafe, catch_unwind};
 
 /// The seed, the fault and the draw on one line, if the draw fails.
-fn check(seed: u64, is_verbose: bool) -> Option<String> {
+pub(super) fn check(seed: u64, is_verbose: bool) -> Option<String> {
     let draw = Draw::new(&mut Dice(seed));
     let mut builder = tokio::runtime::Builder::new_current_thread();
     let runtime = builder.enable_all().build().unwrap();

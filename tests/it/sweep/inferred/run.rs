@@ -5,10 +5,11 @@ use super::draw::{Draw, Extra, Place, Step, Team, Update};
 use super::server::{Server, TEAM, holders, sailors};
 use crate::sweep::generated::Generated;
 use crate::sweep::judge::{Fault, Kind, require};
+use crate::sweep::spellings::Core;
 use crate::sweep::transcript::Transcript;
 use fake_api::FakeApi;
 use serde_json::{Value as Json, json};
-use tfsdk_testing::{Action, Core, Failure};
+use tfsdk_testing::{Action, Failure};
 
 const WIDGET: &str = "acme_widget.w";
 

@@ -22,7 +22,7 @@ pub fn entry(seed: u64) -> Json {
 }
 
 /// The seed, the fault and the draw on one line, if the draw fails.
-fn check(seed: u64, feature: Option<Feature>, is_verbose: bool) -> Option<String> {
+pub(super) fn check(seed: u64, feature: Option<Feature>, is_verbose: bool) -> Option<String> {
     let dice = &mut Dice(seed);
     let mut draw = Draw::new(dice);
     draw.features.extend(feature);

@@ -4,10 +4,11 @@ use super::draw::{Draw, Feature, Intrusion, Step, Update};
 use super::server::{Pool, Server, UNDOCUMENTED};
 use crate::sweep::generated::Generated;
 use crate::sweep::judge::{Fault, Kind, require};
+use crate::sweep::spellings::Core;
 use crate::sweep::transcript::Transcript;
 use fake_api::FakeApi;
 use serde_json::{Value as Json, json};
-use tfsdk_testing::{Action, Core, Failure, Plan};
+use tfsdk_testing::{Action, Failure, Plan};
 
 pub const CLUSTER: &str = "acme_cluster.c";
 

@@ -69,6 +69,15 @@ const WIDGETS_WITH_TASKS: Subject = Subject {
     play: |episode, dice, terraform| Box::pin(widget::play(episode, dice, terraform)),
 };
 
+/// Runs one draw of the subject of this `name`.
+pub(super) fn play(name: &str, seed: u64) {
+    let subjects = [&WIDGETS_AND_TEAMS, &WIDGETS_WITH_TASKS, &RELAYS];
+    for subject in subjects.iter().filter(|subject| subject.name == name) {
+        let episode = subject::in_turn(subject.episodes, seed);
+        subject.check(seed, episode, Engine::Simulated, false);
+    }
+}
+
 #[test]
 fn no_apply_succeeds_before_its_task() {
     WIDGETS_WITH_TASKS.sweep(48);

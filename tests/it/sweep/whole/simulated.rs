@@ -2,10 +2,11 @@
 
 use super::terraform::{Change, Configuration, Outcome, Setup};
 use crate::sweep::judge::Fault;
+use crate::sweep::spellings::Core;
 use crate::sweep::transcript::private_state;
 use serde_json::Value as Json;
 use std::collections::BTreeMap;
-use tfsdk_testing::{Action, Core, Failure, Instance, Message, Plan, changes};
+use tfsdk_testing::{Action, Failure, Instance, Message, Plan, changes};
 use tokio::task::JoinSet;
 
 #[derive(Default)]

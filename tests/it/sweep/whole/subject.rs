@@ -154,6 +154,6 @@ impl Subject {
     }
 }
 
-fn in_turn(episodes: &[Episode], seed: u64) -> Episode {
+pub fn in_turn(episodes: &[Episode], seed: u64) -> Episode {
     episodes[(seed % episodes.len() as u64) as usize]
 }

@@ -1,0 +1,282 @@
+//! What one run of a draw has done, and where it differs from a run in another spelling.
+//!
+//! The manual states these differences. A twin's history is compared up to the first one that applies.
+//!
+//! | Stated difference | In the comparison |
+//! | --- | --- |
+//! | A map's order has no meaning | Arrays of objects are sorted |
+//! | An import cannot see the configuration, so the next plan has the version | That plan may be an update |
+//! | No refresh reads a twin | It ends if a refresh has changed the stored secret |
+//! | A value that a failed update may have changed is sent again | It ends where the stored secret only gets a warning |
+//! | A request repeats only a configured value | It ends at a stop under `ignore_changes` |
+//! | A twin needs its mapping line | It ends if the next mapping has no twin |
+
+use super::spelling::{self, Lists, Secrets, Spelling, each_object};
+use fake_api::Request;
+use serde_json::Value as Json;
+use std::collections::BTreeSet;
+use std::fmt;
+use std::sync::{Arc, Mutex};
+use tfsdk_testing::{Action, Message};
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Step {
+    /// `None` if it has failed.
+    Plan(Option<Action>),
+    Apply,
+    Import,
+    Destroy,
+}
+
+struct Event {
+    step: Step,
+    config: Json,
+    writes: Vec<String>,
+    messages: Vec<Message>,
+    state: String,
+    /// No apply has succeeded since the last import.
+    is_imported: bool,
+    leaks: bool,
+}
+
+pub struct History {
+    pub spelling: Spelling,
+    /// The requests since the last event.
+    pub requests: Arc<Mutex<Vec<Request>>>,
+    pub has_list: bool,
+    /// The elements in which a configuration has set a secret; `""` stands for the object itself.
+    owners: BTreeSet<String>,
+    secrets: BTreeSet<String>,
+    events: Vec<Event>,
+    /// How many events a run with twins must share.
+    shared_with_twins: usize,
+    is_imported: bool,
+}
+
+impl History {
+    pub fn new(spelling: Spelling) -> Self {
+        Self {
+            spelling,
+            requests: Arc::default(),
+            has_list: false,
+            owners: BTreeSet::new(),
+            secrets: BTreeSet::new(),
+            events: Vec::new(),
+            shared_with_twins: usize::MAX,
+            is_imported: false,
+        }
+    }
+
+    pub fn use_schema(&mut self, secrets: &BTreeSet<String>) {
+        if !self.secrets.is_subset(secrets) {
+            self.end_for_twins();
+        }
+        self.secrets.clone_from(secrets);
+    }
+
+    pub fn spell(&mut self, config: &Json) -> Json {
+        self.has_list |= spelling::has_list(config);
+        let values = values(config, &self.secrets);
+        self.owners
+            .extend(values.into_iter().map(|(owner, _)| owner));
+        self.spelling.config(config, &self.secrets)
+    }
+
+    pub fn note_refresh(&mut self, before: &Json, after: &Json) {
+        let [old, new] = [before, after].map(|state| values(state, &self.secrets));
+        let is_stand_in = |text: &str| text.contains("**") || text.contains("$2");
+        let has_new = new.difference(&old).any(|(_, text)| !is_stand_in(text));
+        let mut owners = BTreeSet::new();
+        each_object(&mut after.clone(), "", &mut |owner, _| {
+            owners.insert(owner.to_owned());
+        });
+        let has_lost = old.iter().any(|(owner, _)| {
+            owners.contains(owner) && new.iter().all(|(other, _)| other != owner)
+        });
+        if has_new || has_lost {
+            self.end_for_twins();
+        }
+    }
+
+    fn end_for_twins(&mut self) {
+        self.shared_with_twins = self.shared_with_twins.min(self.events.len());
+    }
+
+    pub fn add(
+        &mut self,
+        step: Step,
+        config: &Json,
+        messages: &[Message],
+        state: String,
+        secrets: &BTreeSet<String>,
+    ) {
+        let requests = std::mem::take(&mut *self.requests.lock().unwrap());
+        let writes = requests.iter().filter(|request| request.method() != "GET");
+        let writes = writes.map(|request| self.describe(request)).collect();
+        let is_applied = step == Step::Apply && messages.iter().all(|message| !message.is_error);
+        let twins = secrets.iter().map(|name| format!("{name}_wo")).collect();
+        let was_applied = self
+            .events
+            .last()
+            .is_some_and(|last| last.step == Step::Apply);
+        let must_be_clean = is_applied || was_applied && step == Step::Plan(Some(Action::NoOp));
+        let is_stored = |(_, text): &(String, String)| text.len() > 8 && state.contains(text);
+        let leaks = must_be_clean
+            && !ignores_changes(config)
+            && values(config, &twins).iter().any(is_stored);
+        if messages
+            .iter()
+            .any(|message| message.summary == UNCONFIRMED)
+        {
+            self.end_for_twins();
+        }
+        self.events.push(Event {
+            step,
+            config: config.clone(),
+            writes,
+            messages: messages.to_vec(),
+            state,
+            is_imported: self.is_imported,
+            leaks,
+        });
+        self.is_imported = step == Step::Import || self.is_imported && !is_applied;
+    }
+
+    fn describe(&self, request: &Request) -> String {
+        let mut body = request.json();
+        if self.spelling.lists != Lists::AsDrawn {
+            sort_objects(&mut body);
+        }
+        format!("{} {body}", request.line)
+    }
+
+    /// Those that change a configuration of this run.
+    pub fn other_spellings(&self) -> Vec<Spelling> {
+        let mut all = Vec::new();
+        let lists = match self.spelling.lists {
+            Lists::AsDrawn => Lists::AsDrawn,
+            Lists::Keyed | Lists::Maps if self.has_list => Lists::Maps,
+            Lists::Keyed | Lists::Maps => return Vec::new(),
+        };
+        if lists == Lists::Maps {
+            all.push(Secrets::Stored);
+        }
+        if !self.owners.is_empty() {
+            all.push(Secrets::Twins);
+        }
+        if self.owners.len() > 1 {
+            all.push(Secrets::Mixed);
+        }
+        all.into_iter()
+            .map(|secrets| Spelling { secrets, lists })
+            .collect()
+    }
+
+    /// `self` is in the usual spelling.
+    pub fn first_difference(&self, other: &Self) -> Option<String> {
+        let has_twins = other.spelling.secrets != Secrets::Stored;
+        let end = if has_twins {
+            self.shared_with_twins
+        } else {
+            usize::MAX
+        };
+        let [expected, found] = [self, other].map(|history| {
+            let events = history.events.iter().enumerate();
+            events
+                .filter(|(_, event)| !event.is_empty_apply())
+                .collect::<Vec<_>>()
+        });
+        for position in 0..expected.len().max(found.len()) {
+            let [expected, found] = [&expected, &found].map(|events| events.get(position));
+            let (index, expected) = expected.copied().unzip();
+            let found = found.map(|(_, event)| *event);
+            if index.unwrap_or(self.events.len()) >= end
+                || found.is_some_and(Event::is_stop_for_ignored)
+            {
+                break;
+            }
+            if expected.map(Event::outcome) != found.map(Event::outcome) {
+                let [expected, found] = [expected, found].map(|event| {
+                    event.map_or_else(|| "    nothing\n".to_owned(), Event::to_string)
+                });
+                return Some(format!(
+                    "  step {position} was\n{expected}  and is\n{found}"
+                ));
+            }
+        }
+        let leak = other.events.iter().find(|event| event.leaks)?;
+        Some(format!("  the state has a write-only value\n{leak}"))
+    }
+}
+
+const UNCONFIRMED: &str = "The API may have another value than the state";
+
+impl Event {
+    fn outcome(&self) -> (Step, &[String], BTreeSet<(bool, &str)>) {
+        let step = match self.step {
+            Step::Plan(Some(Action::NoOp)) if self.is_imported => Step::Plan(Some(Action::Update)),
+            step => step,
+        };
+        let messages = self.messages.iter();
+        let summaries = messages.map(|message| (message.is_error, message.summary.as_str()));
+        (step, &self.writes, summaries.collect())
+    }
+
+    fn is_empty_apply(&self) -> bool {
+        self.step == Step::Apply && self.writes.is_empty() && self.messages.is_empty()
+    }
+
+    fn is_stop_for_ignored(&self) -> bool {
+        let names_version = |message: &Message| message.detail.contains("_wo_version` changes");
+        ignores_changes(&self.config) && self.messages.iter().any(names_version)
+    }
+}
+
+impl fmt::Display for Event {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        writeln!(f, "    {:?} {}", self.step, self.config)?;
+        for write in &self.writes {
+            writeln!(f, "      {write}")?;
+        }
+        for message in &self.messages {
+            let detail = message.detail.replace('\n', " ");
+            writeln!(f, "      {}: {detail:.400}", message.summary)?;
+        }
+        writeln!(f, "      state: {}", self.state)
+    }
+}
+
+impl fmt::Display for History {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        writeln!(f, "{:?}", self.spelling)?;
+        self.events.iter().try_for_each(|event| event.fmt(f))
+    }
+}
+
+fn ignores_changes(config: &Json) -> bool {
+    !config["lifecycle"]["ignore_changes"][0].is_null()
+}
+
+/// The JSON of each argument with one of these `names`, after the name of its element.
+fn values(object: &Json, names: &BTreeSet<String>) -> BTreeSet<(String, String)> {
+    let mut found = BTreeSet::new();
+    each_object(&mut object.clone(), "", &mut |owner, members| {
+        let values = names.iter().filter_map(|name| members.get(name));
+        let set = values.filter(|value| !value.is_null());
+        found.extend(set.map(|value| (owner.to_owned(), value.to_string())));
+    });
+    found
+}
+
+fn sort_objects(json: &mut Json) {
+    match json {
+        Json::Array(elements) => {
+            elements.iter_mut().for_each(sort_objects);
+            if elements.iter().all(Json::is_object) {
+                elements.sort_by_key(Json::to_string);
+            }
+        }
+        Json::Object(members) => members.values_mut().for_each(sort_objects),
+        _ => {}
+    }
+}

@@ -1,0 +1,132 @@
+//! Another spelling of a resource behaves the same. Each draw of the sweeps runs once as it is drawn, and again with its
+//! secrets as write-only twins, or with its list as a map. Both runs must send the same writes, and get the same actions
+//! and diagnostics. The servers have no other input, so they also end in the same state.
+//!
+//! The sweeps' own judges are silent meanwhile. `spelling` rewrites their mappings and configurations, `core` records
+//! what happens, and `history` compares that up to the first difference that the manual states.
+//!
+//! `SEED` and `DRAWS` select the draws of each sweep, and `SWEEP=relay` one sweep. `DRAWS=1` prints both histories.
+
+mod core;
+mod history;
+mod spelling;
+
+pub use self::core::Core;
+
+use super::{in_parallel, inferred, number, objects, scenario, whole};
+use history::History;
+use serde_json::Value as Json;
+use spelling::{Lists, Secrets, Spelling};
+use std::cell::RefCell;
+use std::panic::{AssertUnwindSafe, catch_unwind};
+
+/// Runs the draw of a seed.
+type Play = fn(u64);
+
+const SWEEPS: [(&str, Play); 6] = [
+    ("main", |seed| {
+        drop(super::check(seed, scenario(seed), false))
+    }),
+    ("objects", |seed| drop(objects::check(seed, None, false))),
+    ("inferred", |seed| drop(inferred::check(seed, false))),
+    ("whole", |seed| whole::play("whole", seed)),
+    ("tasks", |seed| whole::play("tasks", seed)),
+    ("relay", |seed| whole::play("relay", seed)),
+];
+
+/// Parallel requests and time limits may change a run by chance, so a difference must repeat.
+const ATTEMPTS: usize = 3;
+
+thread_local! {
+    /// A draw runs on one thread, with all its cores.
+    static RUNNING: RefCell<Option<History>> = const { RefCell::new(None) };
+}
+
+/// `None` in an ordinary run of a sweep.
+fn with_history<T>(work: impl FnOnce(&mut History) -> T) -> Option<T> {
+    RUNNING.with_borrow_mut(|history| history.as_mut().map(work))
+}
+
+pub fn is_comparing() -> bool {
+    with_history(|_| ()).is_some()
+}
+
+/// `mapping` with the lines that the current spelling needs.
+pub fn mapping(document: &Json, mapping: &Json) -> Json {
+    let spelled = with_history(|history| history.spelling.mapping(document, mapping));
+    spelled.unwrap_or_else(|| mapping.clone())
+}
+
+fn record(play: Play, seed: u64, spelling: Spelling) -> History {
+    let history = History::new(spelling);
+    fake_api::copy_requests_to(Some(history.requests.clone()));
+    RUNNING.set(Some(history));
+    // A judge may panic at a state in another spelling. The history then ends early, which is a difference.
+    let _ = catch_unwind(AssertUnwindSafe(|| play(seed)));
+    fake_api::copy_requests_to(None);
+    RUNNING.take().expect("the history")
+}
+
+/// For each other spelling of the draw, its first difference.
+fn compare(play: Play, seed: u64, is_verbose: bool) -> Vec<(Spelling, Option<String>)> {
+    let mut results = Vec::new();
+    for lists in [Lists::AsDrawn, Lists::Keyed] {
+        let usual = Spelling {
+            secrets: Secrets::Stored,
+            lists,
+        };
+        let mut expected = record(play, seed, usual);
+        let has_list = expected.has_list;
+        for other in expected.other_spellings() {
+            let mut difference = None;
+            for attempt in 0..ATTEMPTS {
+                if attempt > 0 {
+                    expected = record(play, seed, usual);
+                }
+                let found = record(play, seed, other);
+                if is_verbose && attempt == 0 {
+                    println!("{expected}\n{found}");
+                }
+                difference = expected.first_difference(&found);
+                if difference.is_none() {
+                    break;
+                }
+            }
+            results.push((other, difference));
+        }
+        if !has_list {
+            break;
+        }
+    }
+    results
+}
+
+#[test]
+fn a_twin_or_a_map_changes_no_request_and_no_outcome() {
+    let (first, count) = (number("SEED", 0), number("DRAWS", 8));
+    let selected = std::env::var("SWEEP").ok();
+    let (mut compared, mut differing) = (0, 0);
+    for (name, play) in SWEEPS {
+        if selected.as_ref().is_some_and(|selected| selected != name) {
+            continue;
+        }
+        let draws = in_parallel(first, count, |seed| (seed, compare(play, seed, count == 1)));
+        let mut failures = Vec::new();
+        let mut pairs = 0;
+        for (seed, results) in draws {
+            pairs += results.len();
+            for (spelling, difference) in results {
+                let line = |text| format!("SWEEP={name} SEED={seed} {spelling:?}\n{text}");
+                failures.extend(difference.map(line));
+            }
+        }
+        println!("{}", failures.join("\n"));
+        println!("{name}: of {pairs} pairs, {} differ", failures.len());
+        compared += pairs;
+        differing += failures.len();
+    }
+    let summary = format!("of {compared} pairs from SEED={first}, {differing} differ");
+    println!("{summary}");
+    assert!(differing == 0, "{summary}; repeat one with DRAWS=1");
+    assert!(compared > 0 || count == 1, "no draw has another spelling");
+}
