@@ -10,6 +10,11 @@ pub fn version_name(secret: &str) -> String {
     format!("{secret}_wo_version")
 }
 
+/// The inverse of [`version_name`].
+pub fn secret_of_version(version: &str) -> Option<&str> {
+    version.strip_suffix("_wo_version")
+}
+
 /// The description of the write-only argument.
 pub fn description(secret: &str) -> String {
     format!(

@@ -17,8 +17,8 @@ const LONGEST_MATCHED: u64 = 10_000;
 /// Strings up to this length are always matched. Slow patterns are declared only with such a length limit.
 const ALWAYS_MATCHED: u64 = 1_000;
 
-/// The validators of `attribute`, and those that its type implies.
-pub(super) fn of(attribute: &Attribute) -> Vec<Arc<dyn schema::Validator>> {
+/// The validators of `attribute`, and those that its type implies. With `is_secret`, no message has its value.
+pub(super) fn of(attribute: &Attribute, is_secret: bool) -> Vec<Arc<dyn schema::Validator>> {
     // A string far over its maximum length is rejected without matching its pattern.
     let limits = attribute
         .validators
@@ -34,7 +34,7 @@ pub(super) fn of(attribute: &Attribute) -> Vec<Arc<dyn schema::Validator>> {
         }
         let check = Check {
             validator,
-            is_sensitive: attribute.sensitive || attribute.write_only,
+            is_sensitive: is_secret,
             is_about_key: false,
             equality: attribute.sameness(),
             longest,
@@ -48,7 +48,7 @@ pub(super) fn of(attribute: &Attribute) -> Vec<Arc<dyn schema::Validator>> {
 /// Whether a configuration may have `value`, apart from rules about other attributes.
 pub(crate) fn is_valid(attribute: &Attribute, value: &Value) -> bool {
     let mut diagnostics = Diagnostics::new();
-    for (declared, check) in attribute.validators.iter().zip(of(attribute)) {
+    for (declared, check) in attribute.validators.iter().zip(of(attribute, true)) {
         if conditional::of(declared)
             .or_else(|| relation_to_siblings(declared))
             .is_none()
@@ -212,11 +212,10 @@ impl schema::Validator for Check {
 }
 
 impl Check {
-    /// A check for the keys of a map, which are never sensitive.
     fn of_keys(&self, validator: &'static Validator) -> Self {
         Self {
             validator,
-            is_sensitive: false,
+            is_sensitive: self.is_sensitive,
             is_about_key: true,
             equality: Equality::Exact,
             longest: self.longest,

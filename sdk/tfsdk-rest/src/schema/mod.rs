@@ -11,6 +11,7 @@ pub(crate) use check::is_valid;
 
 use crate::declaration::{Attribute, Equality, Kind, Plan, Presence, Resource};
 use crate::value::literal_value;
+use crate::value::secrets::is_sensitive;
 use crate::wire::identity;
 use std::borrow::Cow;
 use std::collections::BTreeMap;
@@ -19,6 +20,7 @@ use tfsdk::Type;
 use tfsdk::collect::IntoMap as _;
 use tfsdk::schema::validators;
 use tfsdk::schema::{self, AttributeKind, Block, DefaultValue, NestingMode, PlanRule, Schema};
+use tfsdk_conventions::twin;
 
 type Attributes = BTreeMap<Cow<'static, str>, schema::Attribute>;
 
@@ -69,11 +71,27 @@ pub(crate) enum Sets {
 }
 
 pub(crate) fn attributes(declared: &'static [Attribute], sets: Sets) -> Attributes {
+    attributes_within(declared, sets, false)
+}
+
+/// `is_in_secret` tells that a sensitive attribute has these members.
+fn attributes_within(declared: &'static [Attribute], sets: Sets, is_in_secret: bool) -> Attributes {
+    // The validators of an argument also judge the value of its write-only twin.
+    let with_twins: Vec<_> = (declared.iter())
+        .filter_map(|version| twin::secret_of_version(version.name))
+        .collect();
+    let build = |own: &'static Attribute| {
+        let is_secret = is_in_secret || with_twins.contains(&own.name);
+        (
+            Cow::Borrowed(own.name),
+            attribute_within(own, sets, is_secret),
+        )
+    };
     let mut attributes: Attributes = declared
         .iter()
         .filter(|attribute| attribute.is_shown())
         .filter(|attribute| sets == Sets::AsDeclared || attribute.returned && !attribute.write_only)
-        .map(|declared| (Cow::Borrowed(declared.name), attribute(declared, sets)))
+        .map(build)
         .collect();
     if sets == Sets::AsDeclared {
         exactly_one_form(declared, &mut attributes);
@@ -96,6 +114,15 @@ fn exactly_one_form(declared: &'static [Attribute], attributes: &mut Attributes)
 }
 
 pub(crate) fn attribute(declared: &'static Attribute, sets: Sets) -> schema::Attribute {
+    attribute_within(declared, sets, false)
+}
+
+fn attribute_within(
+    declared: &'static Attribute,
+    sets: Sets,
+    is_in_secret: bool,
+) -> schema::Attribute {
+    let is_secret = is_in_secret || is_sensitive(declared);
     let presence = match sets {
         Sets::AsDeclared => presence(declared),
         Sets::Computed => schema::Presence::Computed,
@@ -110,7 +137,7 @@ pub(crate) fn attribute(declared: &'static Attribute, sets: Sets) -> schema::Att
         schema::Presence::Computed => Sets::Computed,
         _ => Sets::AsDeclared,
     };
-    let mut attribute = schema::Attribute::new(kind(&declared.kind, members), presence);
+    let mut attribute = schema::Attribute::new(kind(&declared.kind, members, is_secret), presence);
     attribute.sensitive = declared.sensitive;
     attribute.description = Cow::Borrowed(declared.doc);
     attribute.deprecation = Cow::Borrowed(declared.deprecated);
@@ -120,7 +147,7 @@ pub(crate) fn attribute(declared: &'static Attribute, sets: Sets) -> schema::Att
         attribute.plan_rules = plan_rules(declared, presence);
         attribute = attribute.keyed_by(key(declared));
         if presence != schema::Presence::Computed {
-            attribute.validators = check::of(declared);
+            attribute.validators = check::of(declared, is_secret);
             attribute.default = declared
                 .provider_default()
                 .and_then(|literal| literal_value(&declared.kind, literal))
@@ -201,8 +228,10 @@ fn is_planned_by_members(declared: &Attribute) -> bool {
         && members.iter().any(changes)
 }
 
-fn kind(declared: &'static Kind, members: Sets) -> AttributeKind {
-    let nested = |mode, declared| AttributeKind::Nested(mode, attributes(declared, members));
+fn kind(declared: &'static Kind, members: Sets, is_secret: bool) -> AttributeKind {
+    let nested = |mode, declared| {
+        AttributeKind::Nested(mode, attributes_within(declared, members, is_secret))
+    };
     match declared {
         Kind::Object(attributes) => nested(NestingMode::Single, attributes),
         Kind::List(Kind::Object(attributes)) => nested(NestingMode::List, attributes),

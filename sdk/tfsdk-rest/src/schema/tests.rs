@@ -228,7 +228,7 @@ fn long_texts_are_not_held_against_patterns() {
     let complaints = |index: usize, text: String| {
         let mut diagnostics = Diagnostics::new();
         let path = AttributePath::root().attribute(LONG[index].name);
-        for check in check::of(&LONG[index]) {
+        for check in check::of(&LONG[index], false) {
             check.validate(&path, &Value::string(&text), &mut diagnostics);
         }
         diagnostics.iter().count()

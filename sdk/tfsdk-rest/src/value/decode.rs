@@ -201,6 +201,12 @@ pub(crate) fn object(
                 let before = misfits.len();
                 let at = format!("{at}{pointer}");
                 let found = value(&attribute.kind, member, &path, &at, misfits);
+                if attribute.sensitive {
+                    // A longer pointer may have the keys of a map.
+                    for misfit in &mut misfits[before..] {
+                        misfit.pointer.clone_from(&at);
+                    }
+                }
                 if attribute.may_be_computed() {
                     let inside = misfits[before..].iter_mut();
                     let wrong = inside.filter(|one| one.weight == Weight::Wrong);

@@ -19,6 +19,7 @@
 //! | Which other faults are found, and how are they reported? | `check_plan`, `echo`, `identity`, `deferral`, `faults` |
 //! | Which elements of two lists or sets correspond? | `pairing`, `canonical` |
 //! | How is a value walked, and masked for the data dump? | `tree`, `rebuild`, `trail`, `redact` |
+//! | Which keys may no diagnostic show? | `secret_keys` |
 
 pub(crate) mod act;
 pub(crate) mod call_function;
@@ -52,6 +53,7 @@ mod refinements;
 mod refit;
 pub(crate) mod registry;
 mod replace;
+pub(crate) mod secret_keys;
 mod spelling;
 pub(crate) mod state_stores;
 mod stored;

@@ -2,7 +2,7 @@
 //! provider's own `validate` method.
 
 use super::trail::Trail;
-use super::{guard, rebuild, tree};
+use super::{guard, rebuild, secret_keys, tree};
 use crate::resource::ValidateRequest;
 use crate::schema::members::{Member, Members};
 use crate::schema::{
@@ -25,7 +25,7 @@ pub(crate) async fn resource(
     let work = target.resource.validate(request);
     let outcome = guard::run(target.type_name, "validating a configuration", work).await;
     diagnostics.extend(outcome.unwrap_or_else(|panic| panic));
-    diagnostics
+    secret_keys::hide(&target.schema.block, diagnostics)
 }
 
 /// Checks any other block, such as `provider` or `data`. `work` is the call of its `validate` method.
@@ -38,7 +38,7 @@ pub(crate) async fn kind(
     let mut diagnostics = check(schema, WriteOnlySupport::Supported, config);
     let outcome = guard::run(type_name, "validating a configuration", work).await;
     diagnostics.extend(outcome.unwrap_or_else(|panic| panic));
-    diagnostics
+    secret_keys::hide(&schema.block, diagnostics)
 }
 
 fn check(schema: &Schema, write_only: WriteOnlySupport, config: &Value) -> Diagnostics {

@@ -6,6 +6,7 @@ use super::{from_proto, to_proto};
 use crate::Diagnostics;
 use crate::action::{Progress, ValidateActionRequest};
 use crate::engine::registry::ProviderStatus;
+use crate::engine::secret_keys;
 use crate::engine::{act, validate};
 use futures_util::stream;
 use std::sync::Arc;
@@ -63,7 +64,10 @@ impl Service {
         let answer = act::plan(name, action.as_ref(), &context, &config).await;
         Ok(proto::plan_action::Response {
             deferred: to_proto::deferred(answer.deferred),
-            diagnostics: to_proto::diagnostics(answer.diagnostics),
+            diagnostics: to_proto::diagnostics(secret_keys::hide(
+                &checked.schema.block,
+                answer.diagnostics,
+            )),
         })
     }
 

@@ -8,6 +8,7 @@ use crate::data_source::{ValidateDataSourceRequest, WithoutProvider};
 use crate::deferral::Deferred;
 use crate::engine::read_data_source::{deferred_state, read_data_source, without_provider};
 use crate::engine::registry::ProviderStatus;
+use crate::engine::secret_keys;
 use crate::engine::validate;
 use tfplugin6::proto;
 
@@ -73,7 +74,10 @@ impl Service {
         Ok(proto::read_data_source::Response {
             state: to_proto::value(&state, wanted, &mut diagnostics),
             deferred: to_proto::deferred(deferred),
-            diagnostics: to_proto::diagnostics(diagnostics),
+            diagnostics: to_proto::diagnostics(secret_keys::hide(
+                &checked.schema.block,
+                diagnostics,
+            )),
         })
     }
 }

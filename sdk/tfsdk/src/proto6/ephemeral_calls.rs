@@ -4,6 +4,7 @@ use super::service::{RpcResult, Service};
 use super::{from_proto, to_proto};
 use crate::engine::ephemeral::{close, deferred_response, open, renew};
 use crate::engine::registry::ProviderStatus;
+use crate::engine::secret_keys;
 use crate::engine::validate;
 use crate::ephemeral_resource::ValidateEphemeralRequest;
 use std::time::{SystemTime, UNIX_EPOCH};
@@ -65,7 +66,10 @@ impl Service {
             renew_at: response.renew_at.map(timestamp),
             private: Some(response.private.encode().into()),
             deferred: to_proto::deferred(response.deferred),
-            diagnostics: to_proto::diagnostics(response.diagnostics),
+            diagnostics: to_proto::diagnostics(secret_keys::hide(
+                &checked.schema.block,
+                response.diagnostics,
+            )),
         })
     }
 

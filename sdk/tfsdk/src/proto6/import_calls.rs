@@ -61,7 +61,7 @@ impl Service {
         }
         Ok(proto::import_resource_state::Response {
             imported_resources: imported,
-            diagnostics: to_proto::diagnostics(diagnostics),
+            diagnostics: subject.diagnostics(diagnostics),
             deferred: to_proto::deferred(deferred),
         })
     }
@@ -83,12 +83,14 @@ impl Service {
             source_identity_json: identity.and_then(|json| std::str::from_utf8(json).ok()),
             source_identity_version: request.source_identity_schema_version,
         };
-        let mut moved = move_state(subject.target(), source).await?;
+        let mut moved = move_state(subject.target(), source)
+            .await
+            .map_err(|found| subject.without_secret_keys(found))?;
         Ok(proto::move_resource_state::Response {
             target_state: subject.message(&moved.state, &mut moved.diagnostics),
             target_private: moved.private.encode().into(),
             target_identity: subject.identity_message(&moved.identity, &mut moved.diagnostics),
-            diagnostics: to_proto::diagnostics(moved.diagnostics),
+            diagnostics: subject.diagnostics(moved.diagnostics),
         })
     }
 
@@ -101,7 +103,7 @@ impl Service {
         let (config, mut diagnostics) = generate_config(subject.target(), state).await;
         Ok(proto::generate_resource_config::Response {
             config: subject.message(&config, &mut diagnostics),
-            diagnostics: to_proto::diagnostics(diagnostics),
+            diagnostics: subject.diagnostics(diagnostics),
         })
     }
 }

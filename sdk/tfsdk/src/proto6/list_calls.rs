@@ -157,7 +157,7 @@ impl Listing {
             identity: subject.identity_message(&item.identity, faults),
             display_name: item.display_name,
             resource_object: resource.and_then(|state| subject.message(state, faults)),
-            diagnostic: to_proto::diagnostics(item.diagnostics),
+            diagnostic: subject.diagnostics(item.diagnostics),
         })
     }
 }

@@ -45,13 +45,14 @@ impl Service {
     ) -> RpcResult<proto::upgrade_resource_state::Response> {
         let subject = self.subject(&request.type_name)?;
         let json = from_proto::raw_state(request.raw_state.as_ref())?;
-        let Upgraded { state, added, .. } =
-            upgrade(subject.target(), request.version, json).await?;
+        let Upgraded { state, added, .. } = upgrade(subject.target(), request.version, json)
+            .await
+            .map_err(|found| subject.without_secret_keys(found))?;
         self.additions.note(subject.name, &state, added);
         let mut diagnostics = Diagnostics::new();
         Ok(proto::upgrade_resource_state::Response {
             upgraded_state: subject.message(&state, &mut diagnostics),
-            diagnostics: to_proto::diagnostics(diagnostics),
+            diagnostics: subject.diagnostics(diagnostics),
         })
     }
 
@@ -81,7 +82,7 @@ impl Service {
             new_identity: subject.identity_message(&result.identity, &mut result.diagnostics),
             private: result.private.encode().into(),
             deferred: to_proto::deferred(result.deferred),
-            diagnostics: to_proto::diagnostics(result.diagnostics),
+            diagnostics: subject.diagnostics(result.diagnostics),
         })
     }
 
@@ -117,7 +118,7 @@ impl Service {
             planned_private: result.private.encode().into(),
             planned_identity: subject.identity_message(&result.identity, &mut result.diagnostics),
             deferred: to_proto::deferred(result.deferred),
-            diagnostics: to_proto::diagnostics(result.diagnostics),
+            diagnostics: subject.diagnostics(result.diagnostics),
             ..proto::plan_resource_change::Response::default()
         })
     }
@@ -157,7 +158,7 @@ impl Service {
             new_state: subject.message(&result.state, &mut result.diagnostics),
             private: result.private.encode().into(),
             new_identity: subject.identity_message(&result.identity, &mut result.diagnostics),
-            diagnostics: to_proto::diagnostics(result.diagnostics),
+            diagnostics: subject.diagnostics(result.diagnostics),
             ..proto::apply_resource_change::Response::default()
         })
     }

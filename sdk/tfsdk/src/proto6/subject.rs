@@ -7,6 +7,7 @@ use crate::engine::Target;
 use crate::engine::guard::Owned;
 use crate::engine::identity::RequestIdentity;
 use crate::engine::registry::Checked;
+use crate::engine::secret_keys;
 use crate::identity::IdentitySchema;
 use crate::resource::Resource;
 use crate::{Context, Diagnostics, Type, Value};
@@ -68,6 +69,15 @@ impl Subject<'_> {
         message: Option<&proto::DynamicValue>,
     ) -> RpcResult<Value> {
         from_proto::value(what, message, &self.checked.value_type)
+            .map_err(|found| self.without_secret_keys(found))
+    }
+
+    pub(super) fn without_secret_keys(&self, diagnostics: Diagnostics) -> Diagnostics {
+        secret_keys::hide(&self.checked.schema.block, diagnostics)
+    }
+
+    pub(super) fn diagnostics(&self, diagnostics: Diagnostics) -> Vec<proto::Diagnostic> {
+        to_proto::diagnostics(self.without_secret_keys(diagnostics))
     }
 
     /// Encodes a config or state.

@@ -97,7 +97,7 @@ impl Secrets {
         self.texts.iter().cloned().chain(learned).collect()
     }
 
-    /// Adds the strings and numbers in the attributes of `value` that are secret, at any depth.
+    /// Adds the strings, numbers and map keys in the attributes of `value` that are secret, at any depth.
     pub(crate) fn add_inside(
         &mut self,
         kind: &Kind,
@@ -130,6 +130,7 @@ impl Secrets {
             match value {
                 Value::String(text) => self.add(text),
                 Value::Number(number) => self.add(&number.to_string()),
+                Value::Map(entries) => entries.keys().for_each(|key| self.add(key)),
                 _ => {}
             }
             Walk::Into

@@ -144,6 +144,8 @@ impl Replacement<'_> {
 impl Search<'_> {
     fn add(&mut self, chain: &[&Attribute], properties: &[&str], cause: Cause, origin: Origin) {
         let names = chain.iter().map(|attribute| attribute.name);
+        let is_in_secret = chain.iter().any(|attribute| attribute.sensitive);
+        let properties = if is_in_secret { &[] } else { properties };
         self.found.insert(Loss {
             name: Vec::from_iter(names.chain(properties.iter().copied())).join("."),
             cause,
