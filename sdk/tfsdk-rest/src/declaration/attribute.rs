@@ -106,6 +106,8 @@ pub struct Attribute {
     pub sensitive: bool,
     /// Whether it is kept out of plan and state.
     pub write_only: bool,
+    /// Whether users have chosen its write-only twin somewhere in this object. See `value::withheld`.
+    pub(crate) has_twin: bool,
     /// Whether the API has its properties directly in the parent object. See [`Attribute::inline`].
     pub inline: bool,
     /// Whether it represents the parent's entire API value. See [`Attribute::whole`].
@@ -139,6 +141,7 @@ const fn new(name: &'static str, kind: Kind) -> Attribute {
         returned: true,
         sensitive: false,
         write_only: false,
+        has_twin: false,
         inline: false,
         whole: false,
         clear: Clear::ByBody,
@@ -419,18 +422,6 @@ impl Attribute {
             && !self.returned
             && !self.resets
             && self.default.is_none()
-    }
-
-    /// Its version attribute among its `siblings`, if it is write-only because users have chosen its twin. Users must
-    /// set such a version, while that of an attribute that is always write-only is computed.
-    pub(crate) fn twin_version(&self, siblings: &'static [Self]) -> Option<&'static Self> {
-        let name = self
-            .write_only
-            .then(|| tfsdk_conventions::twin::version_name(self.name))?;
-        let mut siblings = siblings.iter();
-        siblings.find(|one| {
-            one.name == name && one.presence == Presence::Optional && one.sent == Sent::Never
-        })
     }
 
     pub(crate) fn is_argument(&self) -> bool {

@@ -8,7 +8,7 @@
 //! | Where else do values come from? | `defaults`; `parse` for an import ID or the environment; `sample` for tracing attributes through a request |
 //! | Are two values the same? | `equality` and `format` as declared; `changes` in a plan; `respelling` for a string that the server has rewritten; `pairing` for the elements of two lists |
 //! | Has the server derived a value from an argument? | `followers` |
-//! | What may be shown or stored? | `secrets`, `digest`, `plain_text` |
+//! | What may be shown or stored? | `secrets`, `digest`, `plain_text`; `withheld` for the value of a write-only twin |
 //! | How is JSON without a declared type handled? | `untyped` encodes it, `embedded` finds documents in strings, and `time` parses times and durations |
 
 mod address;
@@ -37,6 +37,7 @@ pub(crate) mod undocumented;
 pub(crate) mod untyped;
 pub(crate) mod variant;
 pub(crate) mod wire_form;
+pub(crate) mod withheld;
 
 pub(crate) use address::{
     at, collection, declared, elements, fill, look_up, member, nothing, planned_at, put, put_into,

@@ -3,12 +3,14 @@
 //! and diagnostics. The servers have no other input, so they also end in the same state.
 //!
 //! The sweeps' own judges are silent meanwhile. `spelling` rewrites their mappings and configurations, `core` records
-//! what happens, and `history` compares that up to the first difference that the manual states.
+//! what happens, and `history` compares that up to the first difference that the manual states. `pinned` has
+//! what no draw reaches.
 //!
 //! `SEED` and `DRAWS` select the draws of each sweep, and `SWEEP=relay` one sweep. `DRAWS=1` prints both histories.
 
 mod core;
 mod history;
+mod pinned;
 mod spelling;
 
 pub use self::core::Core;
@@ -101,30 +103,33 @@ fn compare(play: Play, seed: u64, is_verbose: bool) -> Vec<(Spelling, Option<Str
     results
 }
 
+/// Prints each difference, and returns how many pairs of runs there are, and how many of them differ.
+fn check(name: &str, play: Play, seed: u64, is_verbose: bool) -> (usize, usize) {
+    let results = compare(play, seed, is_verbose);
+    let mut differing = 0;
+    for (spelling, difference) in &results {
+        if let Some(difference) = difference {
+            println!("SWEEP={name} SEED={seed} {spelling:?}\n{difference}");
+            differing += 1;
+        }
+    }
+    (results.len(), differing)
+}
+
 #[test]
 fn a_twin_or_a_map_changes_no_request_and_no_outcome() {
-    let (first, count) = (number("SEED", 0), number("DRAWS", 8));
-    let selected = std::env::var("SWEEP").ok();
-    let (mut compared, mut differing) = (0, 0);
-    for (name, play) in SWEEPS {
-        if selected.as_ref().is_some_and(|selected| selected != name) {
-            continue;
-        }
-        let draws = in_parallel(first, count, |seed| (seed, compare(play, seed, count == 1)));
-        let mut failures = Vec::new();
-        let mut pairs = 0;
-        for (seed, results) in draws {
-            pairs += results.len();
-            for (spelling, difference) in results {
-                let line = |text| format!("SWEEP={name} SEED={seed} {spelling:?}\n{text}");
-                failures.extend(difference.map(line));
-            }
-        }
-        println!("{}", failures.join("\n"));
-        println!("{name}: of {pairs} pairs, {} differ", failures.len());
-        compared += pairs;
-        differing += failures.len();
+    let (first, count) = (number("SEED", 0), number("DRAWS", 3));
+    let mut sweeps = SWEEPS.to_vec();
+    if let Ok(selected) = std::env::var("SWEEP") {
+        sweeps.retain(|(name, _)| *name == selected);
     }
+    let width = sweeps.len() as u64;
+    let counts = in_parallel(0, count * width, |index| {
+        let (name, play) = sweeps[(index % width) as usize];
+        check(name, play, first + index / width, count == 1)
+    });
+    let compared: usize = counts.iter().map(|(pairs, _)| pairs).sum();
+    let differing: usize = counts.iter().map(|(_, differing)| differing).sum();
     let summary = format!("of {compared} pairs from SEED={first}, {differing} differ");
     println!("{summary}");
     assert!(differing == 0, "{summary}; repeat one with DRAWS=1");

@@ -167,6 +167,10 @@ fn obstacle(
         let why = "it identifies the object or an element, or a read or delete needs it";
         return found(why, "use another attribute for that");
     }
+    if is_written_by_parts(resource, address, secret, outer) {
+        let why = "an update removes single parts of it, and no state would say which it had";
+        return found(why, "let updates replace the whole value");
+    }
     let mut added = [twin::name(address), twin::version_name(address)].into_iter();
     let taken = added.find(|name| resource.attributes.find(name).is_some())?;
     found(
@@ -203,6 +207,27 @@ fn is_nested_collection(kind: &Kind) -> bool {
         Kind::List(element) | Kind::Map(element) => !matches!(**element, Kind::Object(_)),
         _ => false,
     }
+}
+
+/// Whether only the prior value tells an update which elements or entries to remove.
+fn is_written_by_parts(
+    resource: &Resource,
+    address: &str,
+    secret: &Attribute,
+    outer: &[&Attribute],
+) -> bool {
+    let operations = &resource.operations;
+    let has_members = (operations.then.iter()).any(|then| then.edited() == Some(address));
+    let has_entries = matches!(secret.kind, Kind::Map(_) | Kind::Json | Kind::Dynamic);
+    // A merge patch replaces a list with all that is in it.
+    let is_in_list = outer
+        .iter()
+        .any(|parent| matches!(parent.kind, Kind::List(_)));
+    let is_merged =
+        (operations.update.iter()).any(|update| update.media_type.contains("merge-patch"));
+    has_members
+        || secret.equality == Equality::Subset
+        || has_entries && is_merged && !is_in_list && !secret.replaces
 }
 
 /// Whether the provider needs the value where it has only the state.

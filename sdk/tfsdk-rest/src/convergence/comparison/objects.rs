@@ -13,7 +13,8 @@ use super::node::Node;
 use super::walk::{has_only_unknown_variants, resolve_unknowns};
 use super::{Against, Comparison};
 use crate::declaration::{Attribute, Kind, Presence};
-use crate::value::{chosen, collection, configured, is_empty_for, is_zero, member};
+use crate::value::withheld::is_withheld;
+use crate::value::{changed, chosen, collection, configured, is_empty_for, is_zero, member};
 use std::collections::BTreeMap;
 use tfsdk::Value;
 
@@ -30,6 +31,9 @@ impl Comparison<'_> {
                 .is_learning()
                 .then(|| configured(attribute, node.config));
             let mut child = node.member(attribute, &stored);
+            if is_withheld(attribute, node.expected) {
+                return (attribute.name, self.withheld(child));
+            }
             if let Some(config) = config_if_write.as_deref() {
                 // A write learns from each attribute.
                 child.config = config;
@@ -84,6 +88,27 @@ impl Comparison<'_> {
             let was_source_derived = || self.filled_value(&source).is_some();
             self.is_learning() && (has_changed || was_source_derived())
         })
+    }
+
+    /// Only the write that changes the value of a write-only twin compares it, and the memory gets nothing of that.
+    fn withheld(&mut self, mut node: Node<'_>) -> Value {
+        let attribute = node.attribute;
+        let is_left_to_server = node.expected.is_null() && attribute.may_be_computed();
+        let is_written = self.is_learning() && changed(attribute, node.expected, node.prior);
+        if !is_written || !attribute.returned || is_left_to_server {
+            return node.expected.clone();
+        }
+        node.within.omitted = self.omits(&node);
+        // No state has the prior value, so whatever the server has beyond the plan counts as left over from that.
+        let has_entries = matches!(node.kind, Kind::Map(_) | Kind::Json | Kind::Dynamic);
+        if node.prior.is_unknown() && (node.expected.is_null() || has_entries) {
+            node.prior = node.stored;
+        }
+        let value = self.value(&node);
+        if let Some(keys) = &node.keys {
+            self.result.learned.forget_with_parts(&keys.new);
+        }
+        value
     }
 
     /// Compares one attribute of `object`, allowing for those that reads do not return.

@@ -188,6 +188,12 @@ impl Memory {
         self.0.remove(key);
     }
 
+    pub(super) fn forget_with_parts(&mut self, key: &str) {
+        let inside = format!("{key}/");
+        self.0
+            .retain(|own, _| own != key && !own.starts_with(&inside));
+    }
+
     fn rename_keys(&mut self, rename: impl Fn(&str) -> String) {
         for (key, facts) in std::mem::take(&mut self.0) {
             self.0.insert(rename(&key), facts);

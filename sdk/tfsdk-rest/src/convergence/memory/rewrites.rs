@@ -10,6 +10,7 @@
 use super::{Fact, Memory, top_level_key, untyped_json};
 use crate::convergence::visit::Place;
 use crate::declaration::{Attribute, Equality, Kind};
+use crate::value::withheld::without_withheld;
 use crate::value::{View, canonical, digest, embedded};
 use std::collections::BTreeSet;
 use tfsdk::Value;
@@ -119,6 +120,7 @@ impl Memory {
     }
 
     fn digest_input(&self, key: &str, kind: &Kind, sent: &Value, stored: &Value) -> String {
+        let sent = &without_withheld(kind, sent);
         let rewrite = [sent, stored].map(|value| self.comparable(key, kind, value));
         untyped_json(&Value::list(rewrite)).to_string()
     }

@@ -16,7 +16,6 @@ pub(crate) fn without_write_only(
     memory: &Memory,
     state: &Value,
 ) -> Option<Memory> {
-    let is_write_only = |attribute: &Attribute| attribute.write_only;
     if !memory.has_anywhere(Fact::Sent) || !Kind::Object(attributes).has(is_write_only) {
         return None;
     }
@@ -24,7 +23,7 @@ pub(crate) fn without_write_only(
     let traversal = Traversal::new(attributes, [state]);
     traversal.inspect(state, |place, _, _| {
         let attribute = place.attribute;
-        if !attribute.write_only && !attribute.kind.has(is_write_only) {
+        if !is_write_only(attribute) && !attribute.kind.has(is_write_only) {
             return Then::Skip;
         }
         let sent = memory.value(&place.key, Fact::Sent, &attribute.kind);
@@ -36,8 +35,13 @@ pub(crate) fn without_write_only(
     (cleaned != *memory).then_some(cleaned)
 }
 
+fn is_write_only(attribute: &Attribute) -> bool {
+    attribute.write_only || attribute.has_twin
+}
+
 fn has_write_only_value(attribute: &Attribute, value: &Value) -> bool {
-    let is_set = |attribute: &Attribute, value: &Value| attribute.write_only && !value.is_null();
+    let is_set =
+        |attribute: &Attribute, value: &Value| is_write_only(attribute) && !value.is_null();
     is_set(attribute, value)
         || any_inside(&attribute.kind, value, &Value::Null, |inner, value, _| {
             is_set(inner, value)

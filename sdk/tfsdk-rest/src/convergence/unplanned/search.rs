@@ -18,6 +18,7 @@ use crate::convergence::stale::stale_members;
 use crate::declaration::{Attribute, Equality, Kind};
 use crate::value::changes::value_changed;
 use crate::value::followers::{Changes, Tie};
+use crate::value::withheld::is_unavailable;
 use crate::value::{changed, elements, is_empty, is_zero};
 use crate::wire::request::{Content, Phase, address, is_of_another_variant};
 use std::collections::{BTreeMap, BTreeSet};
@@ -65,6 +66,10 @@ impl Search {
     ) {
         let sides = object.member(attribute.name);
         if sides.before == sides.after || !is_compared(attribute) {
+            return;
+        }
+        // The plan lacks the value of such a twin, so only its loss shows.
+        if is_unavailable(attribute, object.plan) && !is_zero(sides.after) {
             return;
         }
         // The server derives or clears an unset variant, and an argument that conflicts with one that is or was set.

@@ -10,7 +10,7 @@
 //! | A fixed member that is no secret | `"x"` | any | `"x"`, or none | As it was read |
 
 use super::list::List;
-use crate::declaration::{Attribute, Kind};
+use crate::declaration::{Attribute, Kind, Sent};
 use crate::value::secrets::{mask, may_be_secret};
 use crate::value::{changed, is_empty, member, pointer};
 use crate::wire::request::Decision;
@@ -51,7 +51,12 @@ impl List {
         object: Versions<'_>,
         json: &mut Json,
     ) {
-        for attribute in members.iter().filter(|member| member.is_argument()) {
+        let is_property = |member: &&Attribute| member.returned || member.sent != Sent::Never;
+        for attribute in members
+            .iter()
+            .filter(|member| member.is_argument())
+            .filter(is_property)
+        {
             let versions = object.of_member(attribute.name);
             let address = format!("{outer}.{}", attribute.name);
             let place = pointer::in_request(attribute);

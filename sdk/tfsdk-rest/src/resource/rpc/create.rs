@@ -25,12 +25,8 @@ pub(super) async fn run(
         .private
         .open(response, |response| &mut response.private);
     let response = &mut *private_guard.response;
-    // The plan of a replacement may have the private state of the old object. The wrapper of twins has renewed its part.
-    let twins = std::mem::take(&mut resource.private.get().twins);
-    *resource.private.get() = Record {
-        twins,
-        ..Record::default()
-    };
+    // The plan of a replacement may have the private state of the old object.
+    *resource.private.get() = Record::default();
     // Later plans must not add a provider default, such as `project`, that the object was created without.
     provider_defaults::note_unset_scopes(resource, request.plan);
     let timeouts_block = timeouts::given(resource.declaration, request.plan);

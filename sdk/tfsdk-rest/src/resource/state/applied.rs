@@ -11,6 +11,7 @@ use crate::declaration::{Attribute, Equality, Kind, Presence, Resource};
 use crate::private_state::Record;
 use crate::resource::RestResource;
 use crate::resource::plan::write_only_versions;
+use crate::value::withheld::is_unavailable;
 use crate::value::{elements, member};
 use std::sync::Arc;
 use tfsdk::Value;
@@ -109,7 +110,8 @@ fn had_write_only_value(attributes: &[Attribute], outline: &Json, state: &Value)
         let members = attribute.kind.members();
         match (configured, member(state, attribute.name)) {
             // An argument that is still write-only is always null in the state, so its null shows no change of release.
-            (_, Value::Null) => attribute.replaces && !attribute.returned && !attribute.write_only,
+            (_, Value::Null) if attribute.write_only || is_unavailable(attribute, state) => false,
+            (_, Value::Null) => attribute.replaces && !attribute.returned,
             (Json::Array(outlines), collection) => {
                 let mut pairs = outlines.iter().zip(elements(collection));
                 pairs.any(|(outline, element)| had_write_only_value(members, outline, element))

@@ -17,7 +17,8 @@ use crate::resource::RestResource;
 use crate::resource::state::settle::Written;
 use crate::resource::write::{self, DESCEND, SKIP_MEMBERS, check};
 use crate::value::secrets::mask;
-use crate::value::{declared, is_empty, places, pointer};
+use crate::value::withheld::is_unavailable;
+use crate::value::{at, declared, is_empty, places, pointer};
 use crate::wire::request::{Content, Decision, Effect, address};
 use std::collections::{BTreeMap, BTreeSet};
 use tfsdk::{Diagnostics, Value};
@@ -57,7 +58,11 @@ pub(super) fn unconfirmed(resource: &RestResource, decision: &Decision) -> Vec<U
             .all(Value::is_null);
         let is_mask_of_read = is_unset && has_mask(step.wanted);
         let is_configured = effect == Effect::Keep && !is_mask_of_read;
-        let can_be_cleared = !is_imported && is_cleared_on_removal(attribute);
+        let holder = address
+            .rsplit_once('.')
+            .map_or(config, |(outer, _)| at(config, outer));
+        let can_be_cleared =
+            !is_imported && is_cleared_on_removal(attribute) && !is_unavailable(attribute, holder);
         // An address inside a list or map does not say which element is meant, so that value cannot be sent alone.
         let is_outside_collections = declared(resource.declaration.attributes, &address).is_some();
         let has_request = is_outside_collections && check::can_update(resource, chain);

@@ -6,7 +6,7 @@
 //! | `layout` | `disk = [{size = 1}]`, a block | `disk = {size = 1}` |
 //! | `default_values` | `labels = {a = 1}`, `labels_all = {a = 1, env = 2}` | `labels = {a = 1, env = 2}` |
 //! | `keyed_maps` | `ports = {http = {to = 80}}` | `ports = [{name = "http", to = 80}]` |
-//! | `twins` | `password_wo = "a"` | `password = "a"`, as a write-only argument |
+//! | `twins` | `password_wo = "a"` | `password = "a"`, which no result keeps |
 //!
 //! | Question | Module |
 //! | --- | --- |

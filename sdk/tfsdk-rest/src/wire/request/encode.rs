@@ -5,7 +5,7 @@ use super::view::View;
 use super::{Phase, removed};
 use crate::declaration::{Attribute, Clear, Equality, Kind};
 use crate::failure::Failure;
-use crate::value::{configured, pointer, projection, untyped, wire_form};
+use crate::value::{configured, pointer, projection, untyped, wire_form, withheld};
 use tfsdk::Value;
 use tfsdk::value::json::Json;
 
@@ -26,7 +26,8 @@ pub(super) fn object<'a>(
     }
     for attribute in attributes.clone() {
         let (part, is_repeated) = (step.of(attribute.name), repeated.contains(&attribute.name));
-        if attribute.is_form() && part.wanted.is_null() {
+        let is_unchosen = attribute.is_form() && part.wanted.is_null();
+        if is_unchosen || withheld::is_unavailable(attribute, step.wanted) {
             continue;
         }
         let is_sent = is_sendable(attribute, step.phase);

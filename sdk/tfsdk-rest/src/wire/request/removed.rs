@@ -92,8 +92,12 @@ pub(crate) fn with_nulls(kind: &Kind, values: [&Value; 3]) -> Value {
             let is_sent = |one: &&Attribute| is_sendable(one, Phase::Update);
             for attribute in attributes.iter().filter(is_sent) {
                 if let Some(own) = members.get_mut(attribute.name) {
-                    let values = values.map(|value| member(value, attribute.name));
-                    *own = with_nulls(&attribute.kind, values);
+                    let [planned, prior, stored] =
+                        values.map(|value| member(value, attribute.name));
+                    // The prior value of a write-only twin is known only from the server.
+                    let is_withheld = attribute.has_twin && prior.is_unknown();
+                    let prior = if is_withheld { stored } else { prior };
+                    *own = with_nulls(&attribute.kind, [planned, prior, stored]);
                 }
             }
             Value::Object(members)

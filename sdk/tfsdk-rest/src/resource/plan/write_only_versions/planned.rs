@@ -3,7 +3,7 @@
 //!
 //! | [`Case`] | `password_wo` | `password_wo_version`, which was 1 |
 //! | --- | --- | --- |
-//! | `VersionConfigured` | Any, if the version is configured or that of a twin | As configured |
+//! | `VersionConfigured` | Any, if the version is configured | As configured |
 //! | `Unchanged` | Matches the digest | 1 |
 //! | `FirstTracked` | Is create-only, and was sent by a release that kept no digest | 2, without a replacement |
 //! | `Undetectable` | Is create-only, and the object is imported or has no digest | 1: a new one would replace it on a guess |
@@ -106,13 +106,7 @@ impl Secret<'_> {
 
     fn case(&self) -> Case {
         let known_value = digest_input(self.value);
-        let is_twin = self
-            .resource
-            .declaration
-            .binding
-            .twins
-            .contains(&self.address);
-        if !self.configured_version.is_null() || is_twin {
+        if !self.configured_version.is_null() {
             Case::VersionConfigured
         } else if let (Some(digest), Some(known_value)) = (self.digest(), &known_value)
             && digest::matches(digest, known_value)

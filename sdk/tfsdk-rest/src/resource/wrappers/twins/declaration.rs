@@ -1,30 +1,18 @@
-//! Builds the declaration of the wrapped resource: each secret with a twin has its version attribute, and the withheld
-//! ones are write-only.
+//! Builds the declaration of the wrapped resource: each secret with a twin has its version attribute. One whose twin is in
+//! use is sensitive, and has the marks of `value::withheld` beside it.
 //!
-//! Declarations are `'static`, so the parts that differ are leaked. That happens once for each set of withheld secrets.
+//! Declarations are `'static`, so the parts that differ are leaked. That happens once for each set of such secrets.
 
-use crate::declaration::{Attribute, Binding, Kind, Plan, Presence, Resource, integer};
-use crate::value::declared;
+use crate::declaration::{Attribute, Kind, Resource, integer};
 use tfsdk_conventions::twin;
 
 pub(super) fn withholding(resource: &Resource, secrets: &[&'static str]) -> &'static Resource {
     let mut attributes = resource.attributes;
-    let mut versions = resource.binding.versions.to_vec();
     for address in resource.binding.twins {
-        let is_withheld = secrets.contains(address);
-        attributes = with_version(attributes, address, is_withheld);
-        // `versions` has no addresses inside collections. There, `Attribute::twin_version` finds the version.
-        if is_withheld && declared(attributes, address).is_some() {
-            versions.push((*address, &*twin::version_name(address).leak()));
-        }
+        attributes = with_version(attributes, address, secrets.contains(address));
     }
-    let binding = Binding {
-        versions: versions.leak(),
-        ..*resource.binding
-    };
     leak(Resource {
         attributes,
-        binding: leak(binding),
         ..*resource
     })
 }
@@ -36,22 +24,25 @@ fn leak<T>(value: T) -> &'static T {
 fn with_version(
     attributes: &'static [Attribute],
     address: &str,
-    is_withheld: bool,
+    is_in_use: bool,
 ) -> &'static [Attribute] {
     let mut attributes = attributes.to_vec();
     let (name, rest) = address.split_once('.').unwrap_or((address, ""));
-    let Some(attribute) = attributes.iter_mut().find(|one| one.name == name) else {
+    let Some(attribute) = attributes.iter_mut().find(|own| own.name == name) else {
         return attributes.leak();
     };
-    if rest.is_empty() {
-        let version = version_of(attribute);
-        if is_withheld {
-            make_write_only(attribute);
-        }
-        attributes.push(version);
-    } else {
-        let members = with_version(attribute.kind.members(), rest, is_withheld);
+    if !rest.is_empty() {
+        let members = with_version(attribute.kind.members(), rest, is_in_use);
         attribute.kind = with_members(attribute.kind, members);
+    } else if is_in_use {
+        attribute.sensitive = true;
+        attribute.has_twin = true;
+        attributes.extend([twin::name(name), twin::version_name(name)].map(unsent_number));
+    } else {
+        let mut version =
+            unsent_number(twin::version_name(name)).doc(twin::version_description(name).leak());
+        version.replaces = attribute.replaces;
+        attributes.push(version);
     }
     attributes.leak()
 }
@@ -64,22 +55,6 @@ fn with_members(kind: Kind, members: &'static [Attribute]) -> Kind {
     }
 }
 
-fn version_of(secret: &Attribute) -> Attribute {
-    let mut version = integer(twin::version_name(secret.name).leak())
-        .optional()
-        .not_sent()
-        .not_returned()
-        .doc(twin::version_description(secret.name).leak());
-    version.replaces = secret.replaces;
-    version
-}
-
-/// Its version attribute replaces the object in its place.
-fn make_write_only(secret: &mut Attribute) {
-    *secret = secret.write_only().not_returned();
-    secret.replaces = false;
-    secret.plan = Plan::AsConfigured;
-    if secret.presence == Presence::OptionalComputed {
-        secret.presence = Presence::Optional;
-    }
+fn unsent_number(name: String) -> Attribute {
+    integer(name.leak()).optional().not_sent().not_returned()
 }

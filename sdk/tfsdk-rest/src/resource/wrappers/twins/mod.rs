@@ -1,14 +1,10 @@
 //! Gives secrets a write-only *twin*: `password_wo` and `password_wo_version` beside `password`.
 //!
-//! The wrapped resource never sees `password_wo`. For an object that uses the twin, its declaration has `password` itself
-//! as a write-only argument, so every rule and safeguard for those applies. The secret is then *withheld* from the state.
+//! The wrapped resource sees an ordinary `password` in the configuration, the plan and the prior state, so it sends the
+//! same requests for both spellings. The wrapper takes the value out of every result: the secret is *withheld*.
 //!
-//! | Presented configuration | Declared as | The wrapped resource sees |
-//! | --- | --- | --- |
-//! | `password = "a"` | Stored | `password = "a"` |
-//! | `password_wo = "a"`, `password_wo_version = 1` | Write-only | `password = "a"`, `password_wo_version = 1` |
-//!
-//! The *holder* of a secret is the object that has these three arguments. A secret in a list has one for each element.
+//! The *holder* of a secret is the object that has these three arguments. A secret in a list has one for each element,
+//! and each chooses its own spelling.
 //!
 //! | Question | Module |
 //! | --- | --- |
@@ -16,14 +12,18 @@
 //! | Which schema does Terraform see, and how is a configuration validated? | `schema` |
 //! | Where are the holders, and which prior one does a planned one continue? | `holders` |
 //! | Which value was last sent? | `digests` |
+//! | What does the wrapped resource see of one holder? | `change` |
 //! | How are the values of one RPC converted? | `conversion` |
+//! | What do the plan and the state get from the result? | `result` |
 //! | How does each RPC use that? | `resource` |
 
+mod change;
 mod conversion;
 mod declaration;
 mod digests;
 mod holders;
 mod resource;
+mod result;
 mod schema;
 
 pub(crate) use holders::add_unset_twins;
@@ -39,7 +39,7 @@ use tfsdk::schema::Schema;
 type Wrapped = Arc<dyn ResourceType<Client>>;
 type Build = dyn Fn(&'static Declaration) -> Box<dyn ResourceType<Client>> + Send + Sync;
 
-/// The wrapped resource types, one for each set of withheld secrets.
+/// The wrapped resource types, one for each set of secrets whose twin is in use.
 struct Variants {
     declaration: &'static Declaration,
     build: Box<Build>,

@@ -1,12 +1,14 @@
-//! The RPCs of a resource with twins. Each converts its values, calls the wrapped resource that withholds the same
-//! secrets, and converts the result back.
+//! The RPCs of a resource with twins. Each converts its values, calls the wrapped resource for the twins in
+//! use, and converts the result back.
 
 use super::Variants;
 use super::conversion::Conversion;
 use super::digests::Digests;
 use super::holders::add_unset_twins;
+use super::result::Ending;
 use super::schema::{merged, pointing_at_twins};
 use crate::client::Client;
+use crate::private_state::Record;
 use crate::resource::wrappers::forward;
 use async_trait::async_trait;
 use std::mem::take;
@@ -43,14 +45,72 @@ impl WithTwins {
         resource_type.resource(self.client.clone())
     }
 
-    /// Converts the configuration, the plan and the prior state.
-    fn convert(&self, values: [&Value; 3], private: &PrivateState) -> Conversion {
-        Conversion::new(self.variants.declaration, values, &Digests::load(private))
+    /// `values` are the configuration, the plan and the prior state.
+    fn convert<'a>(&self, values: [&'a Value; 3], private: &PrivateState) -> Conversion<'a> {
+        let declaration = self.variants.declaration;
+        Conversion::new(declaration, values, Digests::load(declaration, private))
     }
 
-    fn convert_state(&self, state: &Value, private: &PrivateState) -> Conversion {
+    fn convert_state<'a>(&self, state: &'a Value, private: &PrivateState) -> Conversion<'a> {
         self.convert([&Value::Null, &Value::Null, state], private)
     }
+
+    /// Lets the wrapped resource modify the `proposed` plan.
+    async fn plan(
+        &self,
+        conversion: &Conversion<'_>,
+        request: &ModifyPlanRequest<'_>,
+        proposed: &ModifyPlanResponse,
+    ) -> ModifyPlanResponse {
+        let mut response = ModifyPlanResponse {
+            plan: conversion.declared_plan(),
+            requires_replace: proposed.requires_replace.clone(),
+            private: proposed.private.clone(),
+            identity: proposed.identity.clone(),
+            deferred: proposed.deferred,
+            diagnostics: proposed.diagnostics.clone(),
+        };
+        conversion.declare_replacements(&mut response.requires_replace);
+        let prior = if conversion.plan.is_null() {
+            conversion.declared_state()
+        } else if Record::load(&proposed.private).memory.is_imported() {
+            conversion.declared_import()
+        } else {
+            conversion.declared_prior()
+        };
+        let declared = ModifyPlanRequest {
+            config: &conversion.declared_config(),
+            prior: &prior,
+            ..*request
+        };
+        let inner = self.inner(&conversion.in_use());
+        inner.modify_plan(declared, &mut response).await;
+        response.plan = conversion
+            .present(take(&mut response.plan), Ending::Planned)
+            .0;
+        conversion.present_replacements(&mut response.requires_replace);
+        response.diagnostics = pointing_at_twins(take(&mut response.diagnostics), request.config);
+        response
+    }
+}
+
+/// The presented form of the new `state` of a create or an update, whose digests go into `private`.
+fn after_write(
+    conversion: &Conversion<'_>,
+    state: Value,
+    private: &mut PrivateState,
+    diagnostics: &mut Diagnostics,
+) -> Value {
+    let unconfirmed = Record::load(private).unconfirmed;
+    let ending = if diagnostics.has_errors() {
+        Ending::Failed(&unconfirmed)
+    } else {
+        Ending::Applied
+    };
+    let (state, digests) = conversion.present(state, ending);
+    digests.save(private);
+    *diagnostics = pointing_at_twins(take(diagnostics), conversion.config);
+    state
 }
 
 #[async_trait]
@@ -63,20 +123,20 @@ impl Resource for WithTwins {
     }
 
     async fn modify_plan(&self, request: ModifyPlanRequest<'_>, response: &mut ModifyPlanResponse) {
-        let values = [request.config, &response.plan, request.prior];
-        let conversion = self.convert(values, &response.private);
-        response.plan.clone_from(&conversion.plan);
-        conversion.declare_replacements(&mut response.requires_replace);
-        let declared = ModifyPlanRequest {
-            config: &conversion.config,
-            prior: &conversion.prior,
-            ..request
-        };
-        let inner = self.inner(&conversion.withheld());
-        inner.modify_plan(declared, response).await;
-        response.plan = conversion.presented(take(&mut response.plan));
-        conversion.present_replacements(&mut response.requires_replace);
-        response.diagnostics = pointing_at_twins(take(&mut response.diagnostics), request.config);
+        let proposed = response.plan.clone();
+        let values = [request.config, &proposed, request.prior];
+        let mut conversion = self.convert(values, &response.private);
+        // Most plans are empty, and those need no digest.
+        if proposed == *request.prior {
+            conversion.trust_digests();
+            let modified = self.plan(&conversion, &request, response).await;
+            if modified.plan == *request.prior {
+                *response = modified;
+                return;
+            }
+        }
+        conversion.check_digests();
+        *response = self.plan(&conversion, &request, response).await;
     }
 
     fn time_limit(&self, operation: Operation) -> Option<Duration> {
@@ -84,57 +144,69 @@ impl Resource for WithTwins {
     }
 
     async fn create(&self, request: CreateRequest<'_>, response: &mut CreateResponse) {
-        let config = request.config;
-        let conversion = self.convert([config, request.plan, &Value::Null], &response.private);
-        // This comes first, because a create that runs into its timeout may still leave an object.
-        conversion.digests_applied().save(&mut response.private);
+        let values = [request.config, request.plan, &Value::Null];
+        let conversion = self.convert(values, &response.private);
         let declared = CreateRequest {
-            config: &conversion.config,
-            plan: &conversion.plan,
+            config: &conversion.declared_config(),
+            plan: &conversion.declared_plan(),
             ..request
         };
-        let inner = self.inner(&conversion.withheld());
-        let present = |state| conversion.presented(state);
-        let point = |all: &mut Diagnostics| *all = pointing_at_twins(take(all), config);
-        forward::create(&*inner, declared, response, present, point).await;
+        let present = |response: &mut CreateResponse| {
+            let state = response.state().cloned();
+            let (private, diagnostics) = (&mut response.private, &mut response.diagnostics);
+            let presented = after_write(
+                &conversion,
+                state.clone().unwrap_or_default(),
+                private,
+                diagnostics,
+            );
+            if state.is_some() {
+                response.created(presented);
+            }
+        };
+        let inner = self.inner(&conversion.in_use());
+        forward::create_with(&*inner, declared, response, present).await;
     }
 
     async fn read(&self, request: ReadRequest<'_>, response: &mut ReadResponse) {
         let conversion = self.convert_state(request.prior, &response.private);
-        let prior = &conversion.prior;
+        let unconfirmed = Record::load(&response.private).unconfirmed;
+        let prior = &conversion.declared_state();
         response.state = Some(prior.clone());
-        let inner = self.inner(&conversion.withheld());
+        let inner = self.inner(&conversion.in_use());
         inner.read(ReadRequest { prior, ..request }, response).await;
-        let state = response.state.take();
-        response.state = state.map(|state| conversion.presented(state));
+        if let Some(state) = response.state.take() {
+            let failed = &Record::load(&response.private).unconfirmed - &unconfirmed;
+            let (state, digests) = conversion.present(state, Ending::Read(&failed));
+            digests.save(&mut response.private);
+            response.state = Some(state);
+        }
     }
 
     async fn update(&self, request: UpdateRequest<'_>, response: &mut UpdateResponse) {
-        let config = request.config;
-        let conversion = self.convert([config, request.plan, request.prior], &response.private);
-        let in_doubt = conversion.digests_in_doubt(Digests::load(&response.private));
-        in_doubt.save(&mut response.private);
+        let values = [request.config, request.plan, request.prior];
+        let mut conversion = self.convert(values, &response.private);
+        conversion.check_digests();
         let declared = UpdateRequest {
-            config: &conversion.config,
-            plan: &conversion.plan,
-            prior: &conversion.prior,
+            config: &conversion.declared_config(),
+            plan: &conversion.declared_plan(),
+            prior: &conversion.declared_prior(),
             ..request
         };
-        let inner = self.inner(&conversion.withheld());
+        // Terraform stores this if the update runs into its timeout.
+        let (state, digests) = conversion.present(declared.prior.clone(), Ending::Underway);
+        digests.save(&mut response.private);
+        response.state = state;
+        let inner = self.inner(&conversion.in_use());
         let state = forward::update(&*inner, declared, response).await;
-        response.state = conversion.presented(state);
-        response.diagnostics = pointing_at_twins(take(&mut response.diagnostics), config);
-        if response.diagnostics.has_errors() {
-            conversion.keep_versions(&mut response.state);
-        } else {
-            conversion.digests_applied().save(&mut response.private);
-        }
+        let (private, diagnostics) = (&mut response.private, &mut response.diagnostics);
+        response.state = after_write(&conversion, state, private, diagnostics);
     }
 
     async fn delete(&self, request: DeleteRequest<'_>, response: &mut DeleteResponse) {
         let conversion = self.convert_state(request.prior, request.private);
-        let prior = &conversion.prior;
-        let build = || self.inner(&conversion.withheld());
+        let prior = &conversion.declared_state();
+        let build = || self.inner(&conversion.in_use());
         let inner = self.deleting.get_or_init(build);
         let declared = DeleteRequest { prior, ..request };
         inner.delete(declared, response).await;
@@ -147,7 +219,10 @@ impl Resource for WithTwins {
     }
 
     async fn import_state(&self, request: ImportRequest<'_>, response: &mut ImportResponse) {
-        response.state = self.convert_state(&response.state, &response.private).prior;
+        let state = take(&mut response.state);
+        response.state = self
+            .convert_state(&state, &response.private)
+            .declared_state();
         self.inner(&[]).import_state(request, response).await;
         add_unset_twins(self.variants.declaration, &mut response.state);
     }

@@ -9,7 +9,7 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 use tfsdk::schema::validators::{AlsoRequires, ConflictsWith, ExactlyOneOf};
 use tfsdk::schema::{Attribute, AttributeKind, Block, Presence, Schema, Validation, Validator};
-use tfsdk::{Diagnostic, Diagnostics, PathExpression, Step, Value};
+use tfsdk::{AttributePath, Diagnostic, Diagnostics, PathExpression, Step, Value};
 use tfsdk_conventions::twin;
 
 type Attributes = BTreeMap<std::borrow::Cow<'static, str>, Attribute>;
@@ -118,7 +118,7 @@ impl Validator for AcceptsTwins {
     }
 
     fn validate_within(&self, validation: &Validation<'_>, diagnostics: &mut Diagnostics) {
-        let config = &merged(validation.config, self.secrets);
+        let config = &merged(&around(validation.config, validation.path), self.secrets);
         let as_declared = Validation {
             config,
             value: config.get(validation.path).unwrap_or(validation.value),
@@ -128,6 +128,20 @@ impl Validator for AcceptsTwins {
         self.inner.validate_within(&as_declared, &mut found);
         diagnostics.extend(pointing_at_twins(found, validation.config));
     }
+}
+
+/// `config` with nothing but the object that has the attribute at `path`. A validator reads only that, and a copy of
+/// everything for each element would take quadratic time.
+fn around(config: &Value, path: &AttributePath) -> Value {
+    let holder = path.parent().unwrap_or_default();
+    let object = config.get(&holder).cloned().unwrap_or_default();
+    let enclose = |inner: Value, step: &Step| match step {
+        Step::Attribute(name) => Value::object([(name, inner)]),
+        Step::Key(key) => Value::map([(key, inner)]),
+        Step::Index(index) => Value::list((0..*index).map(|_| Value::Null).chain([inner])),
+        Step::Element(_) => Value::set([inner]),
+    };
+    holder.steps().iter().rev().fold(object, enclose)
 }
 
 /// `config` with the value of each twin in the place of its secret.

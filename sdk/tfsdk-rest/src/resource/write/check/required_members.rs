@@ -12,6 +12,7 @@ use crate::failure::Failure;
 use crate::resource::RestResource;
 use crate::resource::update::decide;
 use crate::schema::unread_members::{is_imported, is_required_by_plan};
+use crate::value::withheld::is_unavailable;
 use crate::value::{elements, member};
 use crate::wire::request::{Content, View, address, carries_nested};
 use tfsdk::Value;
@@ -63,7 +64,8 @@ fn missing(
     for attribute in attributes {
         let value = member(object, attribute.name);
         let chain = || [outer, &[attribute]].concat();
-        if value.is_null() && !outer.is_empty() && is_required_by_plan(attribute) {
+        let is_unset = value.is_null() && !is_unavailable(attribute, object);
+        if is_unset && !outer.is_empty() && is_required_by_plan(attribute) {
             found.push(chain());
         } else if is_imported(attribute) && !attribute.kind.members().is_empty() {
             for inner in objects(value) {

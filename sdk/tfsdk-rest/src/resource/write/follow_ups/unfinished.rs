@@ -70,7 +70,8 @@ fn can_be_resent(declaration: &'static Resource, attribute: &Attribute) -> bool 
     let is_shared =
         (binding.owns_listed.iter()).any(|address| address.split('.').next() == Some(name));
     let is_key = wire::identity(declaration).contains(&name);
-    if attribute.write_only || is_key || is_parameter || may_replace || is_shared {
+    let is_in_state = !attribute.write_only && !attribute.has_twin;
+    if !is_in_state || is_key || is_parameter || may_replace || is_shared {
         return false;
     }
     (binding.update.as_ref()).is_some_and(|update| carries(update, attribute, Phase::Update))

@@ -3,7 +3,7 @@
 
 use super::{Decision, Element, Phase, Sides, is_explicit_null};
 use crate::declaration::Attribute;
-use crate::value::{at, collection, declared, member, places, put, put_into};
+use crate::value::{at, collection, member, places, put, put_into};
 use std::borrow::Cow;
 use std::collections::BTreeSet;
 use std::sync::{Arc, OnceLock};
@@ -201,13 +201,11 @@ impl Decision {
     }
 
     /// Without the write-only values whose version the user sets and has not changed. Those have no digest, so they may
-    /// differ from the ones that were sent, as ephemeral ones do. The configuration has the value of a twin only if it was sent.
+    /// differ from the ones that were sent, as ephemeral ones do.
     pub(crate) fn without_unchanged_secrets(&self) -> Cow<'_, Self> {
         let unchanged = self.unchanged.iter();
-        let is_of_twin =
-            |version| declared(self.attributes, version).is_some_and(|one| !one.may_be_computed());
         let mut stated = unchanged
-            .filter(|(_, version)| !at(&self.config, version).is_null() && !is_of_twin(*version))
+            .filter(|(_, version)| !at(&self.config, version).is_null())
             .peekable();
         if stated.peek().is_none() || self.repeats_secrets {
             return Cow::Borrowed(self);

@@ -3,7 +3,6 @@
 
 mod content;
 mod edits;
-mod twins;
 
 pub(crate) use content::{Content, Phase, explicit_null, is_explicit_null, is_sendable};
 
@@ -172,10 +171,6 @@ impl Decision {
             }
             let config = self.aligned.as_ref().unwrap_or(&self.config);
             let wanted = wanted(self.attributes, config, &self.plan);
-            let object = Kind::Object(self.attributes);
-            if object.has(|one| one.write_only) {
-                twins::hold_unchanged(&object, &wanted, Arc::make_mut(&mut held));
-            }
             Sides { wanted, held }
         })
     }

@@ -12,10 +12,12 @@
 use super::{Cause, Origin, Replacement, Search, Versions, looks_masked, raw};
 use crate::declaration::{Attribute, Kind, Presence};
 use crate::value::secrets::{mask, may_be_secret};
+use crate::value::withheld::{is_unavailable, is_withheld};
 use crate::value::{at, decode_quietly, enum_members, is_empty, is_zero, member, places, pointer};
 use crate::wire::request::address;
 use tfsdk::Value;
 use tfsdk::value::json::Json;
+use tfsdk_conventions::twin;
 
 impl Search<'_> {
     /// Judges an attribute that the body lacks, although it replaces the `object` around it.
@@ -85,14 +87,12 @@ impl Search<'_> {
         if attribute.write_only && !value.wanted.is_null() {
             return None;
         }
-        // The version of a twin in an element has no address.
-        let parent = chain.iter().rev().nth(1);
-        if let Some(version) = parent.and_then(|one| attribute.twin_version(one.kind.members())) {
-            let [wanted, prior] =
-                [object.wanted, object.prior].map(|one| member(one, version.name));
-            if !prior.is_null() {
-                return (wanted == prior).then_some(Cause::Unversioned(version.name));
-            }
+        if is_unavailable(attribute, object.wanted) {
+            return Some(Cause::Unversioned(self.version_of_twin(attribute, chain)));
+        }
+        // The plan removes or replaces the value of a twin.
+        if value.prior.is_unknown() && is_withheld(attribute, object.prior) {
+            return None;
         }
         if is_shown || value.read.is_null() && value.prior.as_str().is_some_and(mask::is_stand_in) {
             return Some(Cause::Masked);
@@ -103,6 +103,13 @@ impl Search<'_> {
         let is_ignored = is_own && attribute.write_only && write.decision.is_ignored(&address);
         let may_exist = !is_unset && self.may_be_unread(attribute, chain, value, object);
         (is_ignored || may_exist).then_some(Cause::Unread)
+    }
+
+    fn version_of_twin(&self, secret: &Attribute, chain: &[&Attribute]) -> &'static str {
+        let name = twin::version_name(secret.name);
+        let mut siblings = siblings(chain, self.write).iter();
+        let version = siblings.find(|sibling| sibling.name == name);
+        version.map_or(secret.name, |version| version.name)
     }
 
     /// Whether the object may have a secret for which the read has nothing.
@@ -136,12 +143,17 @@ impl Search<'_> {
     }
 }
 
-/// Whether the object `read`, which has the last attribute of `chain`, has a value for any argument.
-fn has_arguments(chain: &[&Attribute], write: Replacement<'_>, read: &Json) -> bool {
-    let members = match chain {
+/// The attributes of the object that has the last one of `chain`.
+fn siblings(chain: &[&Attribute], write: Replacement<'_>) -> &'static [Attribute] {
+    match chain {
         [.., parent, _] => parent.kind.members(),
         _ => write.decision.attributes,
-    };
+    }
+}
+
+/// Whether the object `read`, which has the last attribute of `chain`, has a value for any argument.
+fn has_arguments(chain: &[&Attribute], write: Replacement<'_>, read: &Json) -> bool {
+    let members = siblings(chain, write);
     let stored = decode_quietly(&Kind::Object(members), read);
     let mut arguments = members.iter().filter(|one| one.is_argument());
     arguments.any(|one| !is_zero(member(&stored, one.name)))
