@@ -14,6 +14,13 @@ const UNUSED: &[(&str, &str)] = &[
     ("then::further_read", "see `api_quirks::several_requests`"),
     ("then::member_edit", "see `api_quirks::several_requests`"),
     ("Attribute::accepts_similar", "see `convergence::verdicts`"),
+    (
+        "Attribute::cleared_when_removed",
+        "see `convergence::written`",
+    ),
+    ("Attribute::lock_version", "see `convergence::written`"),
+    ("Attribute::never_read", "see `convergence::written`"),
+    ("Element::moved", "see `convergence::written`"),
     ("Attribute::identifies", "see `convergence::addressing`"),
     ("Attribute::kept_by_mask", "see `convergence::stops`"),
     ("Attribute::kept_by_omission", "see `convergence::stops`"),
@@ -345,7 +352,7 @@ const LEVELS: &[(usize, usize)] = &[
     (11, 535),
     (12, 541),
     (13, 553),
-    (14, 555),
+    (14, 560),
 ];
 
 #[test]

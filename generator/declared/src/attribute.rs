@@ -84,6 +84,18 @@ fn attribute(
     if attribute.handling.sent_back {
         built = built.sent_back();
     }
+    if attribute.is_cleared_secret() {
+        built = built.cleared_when_removed();
+    }
+    if attribute.handling.lock_version {
+        built = built.lock_version();
+    }
+    if attribute.handling.may_default_to_true {
+        built = built.may_default_to_true();
+    }
+    if attribute.handling.never_read {
+        built = built.never_read();
+    }
     built = match attribute.sent {
         model::Sent::Always => built,
         model::Sent::OnCreate => built.sent_on_create(),

@@ -65,10 +65,7 @@ pub(crate) fn binding(resource: &model::Resource) -> declared::Binding {
         })),
         soft_delete: resource.soft_delete.as_ref().map(soft_delete),
         find: optional(&resource.find).map(|list| leak(list)),
-        element: resource
-            .element
-            .as_ref()
-            .map(|own| leak(declared::element(text(&own.at)).parent(text(&own.parent)))),
+        element: resource.element.as_ref().map(|own| leak(element(own))),
         on_conflict: match resource.on_conflict {
             model::OnConflict::AsAnswered => declared::OnConflict::AsAnswered,
             model::OnConflict::Adopt => declared::OnConflict::Adopt,
@@ -127,4 +124,11 @@ fn change(change: &model::Change) -> declared::Change {
 
 pub(crate) fn soft_delete(sign: &model::SoftDelete) -> &'static declared::SoftDelete {
     leak(declared::deleted_at(text(&sign.field), texts(&sign.values)))
+}
+
+fn element(element: &model::Element) -> declared::Element {
+    let pointers = |pair: &[String; 2]| leak(pair.each_ref().map(|pointer| text(pointer)));
+    declared::element(text(&element.at))
+        .parent(text(&element.parent))
+        .moved(slice(element.moved.iter().map(pointers)))
 }

@@ -11,7 +11,7 @@
 //! | Which types are there beside plain resources? | `data_source`, `search`, `action`, `element`, `custom`, `beside` |
 //! | How are an object's attributes stored? | `attributes`, `attribute_map`, `share` |
 //! | Which type and values does an attribute have? | `kind`, `keyed_map`, `validator`, `refused`, `constraint` |
-//! | What does changing or removing it do? | `change`, `reset`, `handling` |
+//! | What does changing or removing it do? | `change`, `reset`, `handling`, `guesses` |
 //! | Where and how do bodies have it? | `wire`, `wire_form`, `conversions`, `expressions`, `expression_key` |
 //! | What does a request consist of? | `operation`, `method`, `parameter`, `placeholders`, `paging` |
 //! | What is the key, and where does each placeholder get its value? | `origin`, `slot`, `distinct_parameters` |
@@ -44,6 +44,7 @@ mod extensions;
 mod facts;
 mod format;
 mod format_4;
+mod guesses;
 mod handling;
 mod identity;
 mod keyed_map;

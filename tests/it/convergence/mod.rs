@@ -68,6 +68,7 @@ mod unreadable;
 mod unseen_secrets;
 mod verdicts;
 mod writes;
+mod written;
 
 use generator::source::Sources;
 use generator::{Inputs, declared};

@@ -106,7 +106,7 @@ fn restating_the_default_of_gone_is_no_change() {
 }
 
 #[test]
-fn the_sheet_names_the_line_that_clears_a_sensitive_value() {
+fn the_sheet_says_that_a_removed_secret_is_cleared() {
     let project =
         Project::new(&document("crud /widgets name!,description id,name,description").to_string());
     let sheet = |keys: &str| {
@@ -116,9 +116,11 @@ fn the_sheet_names_the_line_that_clears_a_sensitive_value() {
         );
         project.text("review widget")
     };
-    let kept = "unsetting it keeps the current value, as it is sensitive (to clear it, map it with `clear: send_empty`)";
-    assert!(sheet("sensitive: true").contains(kept));
-    assert!(!sheet("sensitive: true, clear: send_empty").contains("unsetting it keeps"));
+    assert!(
+        sheet("sensitive: true")
+            .contains("unsetting it clears it, and one that was never set stays")
+    );
+    assert!(sheet("sensitive: true, clear: omit").contains("unsetting it keeps the current value"));
 }
 
 #[test]

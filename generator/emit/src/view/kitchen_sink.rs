@@ -347,6 +347,7 @@ pub fn provider(text: &str) -> Provider {
         element: Some(Element {
             parent: text.to_owned(),
             at: text.to_owned(),
+            moved: vec![[text.to_owned(), text.to_owned()]],
         }),
         schema_version: 3,
         state: plain::state(text),

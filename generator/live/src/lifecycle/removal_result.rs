@@ -184,7 +184,7 @@ impl Lifecycle<'_> {
 /// without a known default.
 fn is_left_to_server(attribute: &Attribute) -> bool {
     let has_no_reset = attribute.presence == Presence::OptionalComputed
-        && attribute.effective_reset().is_none()
+        && !attribute.is_removable()
         && attribute.default.is_none();
     let is_choice = choices(attribute).is_some() && attribute.kind == Kind::String;
     let is_number = matches!(attribute.kind, Kind::Integer | Kind::Number);

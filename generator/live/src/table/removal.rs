@@ -36,7 +36,9 @@ impl Removal {
             {
                 Some(Self::Initial)
             }
-            _ if attribute.presence == Presence::OptionalComputed && !resets => None,
+            _ if attribute.presence == Presence::OptionalComputed && !attribute.is_removable() => {
+                None
+            }
             Clear::Null | Clear::AlwaysNull => Some(Self::Null),
             Clear::Empty => Some(Self::Empty),
             Clear::ByBody if resets && prefers_empty && !path.contains('.') => Some(Self::Empty),

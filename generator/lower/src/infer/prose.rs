@@ -1,6 +1,6 @@
 //! Recognises phrases in a property's description: read-only, immutable, unordered, generated or defaulted.
 
-use crate::lexicon::{ordering, server_values, values};
+use crate::lexicon::{ordering, secrets, server_values, values};
 
 fn mentions(description: &str, phrases: &[&str]) -> bool {
     let text = description.to_ascii_lowercase().replace('\n', " ");
@@ -53,6 +53,19 @@ pub fn is_immutable(description: &str) -> bool {
     mentions(&claims, &values::IMMUTABLE) && !mentions(description, &values::IMMUTABLE_HEDGES)
 }
 
+/// Whether one sentence says that a value stays if a request omits it, as "Omit it to keep the current password" does.
+pub fn says_omission_keeps(sentence: &str) -> bool {
+    // "Omit it to keep it; null clears it" has two claims.
+    let mut claims = sentence
+        .split([';', '('])
+        .flat_map(|part| part.split(", or "));
+    claims.any(|claim| {
+        mentions(claim, &secrets::OMITTED)
+            && mentions(claim, &secrets::KEPT)
+            && !mentions(claim, &secrets::NOT_KEPT)
+    })
+}
+
 pub fn is_generated(description: &str) -> bool {
     mentions(description, &server_values::GENERATED)
 }
@@ -69,6 +82,30 @@ pub fn defaults_to_true(description: &str) -> bool {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn omission_keeps_a_value_only_if_one_claim_says_both() {
+        for (sentence, keeps) in [
+            ("Omit it to keep the current password.", true),
+            (
+                "If not provided, the existing secret remains unchanged.",
+                true,
+            ),
+            ("Leave blank to keep the current one; null clears it.", true),
+            ("If omitted, the password will not be changed.", true),
+            ("If omitted, the password is not kept.", false),
+            ("Cleared if omitted, so send it again to keep it.", false),
+            ("Do not omit it if you want to keep the current one.", false),
+            ("If omitted, one is generated; keep it safe.", false),
+            (
+                "If omitted, one is generated, which you must keep the same.",
+                false,
+            ),
+            ("Keep the current password secret.", false),
+        ] {
+            assert_eq!(says_omission_keeps(sentence), keeps, "{sentence}");
+        }
+    }
 
     #[test]
     fn only_a_claim_about_the_property_itself_counts() {

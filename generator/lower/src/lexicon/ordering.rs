@@ -1,6 +1,6 @@
 //! The names and phrases that show whether the order of an array matters.
 
-/// Last words in the names of unordered arrays of scalars or objects.
+/// Last words in the names of arrays of members.
 pub const MEMBERSHIPS: [&str; 17] = [
     "admins",
     "assignees",

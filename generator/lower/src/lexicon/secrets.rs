@@ -3,6 +3,68 @@
 use super::{first_sentence, has_phrase, sentences};
 use tfsdk_conventions::is_listed;
 
+/// Phrases for a property that a request lacks.
+pub const OMITTED: [&str; 19] = [
+    "absent",
+    "leave blank",
+    "leave empty",
+    "leave it blank",
+    "leave it empty",
+    "leave it out",
+    "leave out",
+    "left blank",
+    "left empty",
+    "left out",
+    "not given",
+    "not included",
+    "not present",
+    "not provided",
+    "not sent",
+    "not set",
+    "not specified",
+    "not supplied",
+    "omit",
+];
+
+/// Phrases for a value that stays.
+pub const KEPT: [&str; 15] = [
+    "is kept",
+    "are kept",
+    "be kept",
+    "keep existing",
+    "keep current",
+    "keep it",
+    "keep the",
+    "keeps the",
+    "not be changed",
+    "not be modified",
+    "not be updated",
+    "not changed",
+    "preserve",
+    "retain",
+    "unchanged",
+];
+
+/// Phrases that contradict [`KEPT`].
+pub const NOT_KEPT: [&str; 16] = [
+    "cannot",
+    "clear",
+    "delete",
+    "don't",
+    "erase",
+    "generat",
+    "never",
+    "not be kept",
+    "not be preserved",
+    "not be retained",
+    "not keep",
+    "not omit",
+    "not preserve",
+    "not retain",
+    "remove",
+    "reset",
+];
+
 /// Last words in the name of a secret.
 const LAST_WORDS: &str = "apikey apisecret apitoken authtoken cvc cvc2 cvv cvv2 kubeconfig passcode privkey \
     secretkey ssn";

@@ -11,4 +11,7 @@ pub struct Element {
     pub parent: String,
     /// The list in the parent.
     pub at: String,
+    /// The parent's values that a request has elsewhere than a response, each with the pointers into both.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub moved: Vec<[String; 2]>,
 }

@@ -27,6 +27,15 @@ pub struct Handling {
     /// It defaults to an argument of the provider, and may stay unset without one.
     #[serde(skip_serializing_if = "is_false")]
     pub optional_default: bool,
+    /// It is the object's version for optimistic locking, which an update sends as the state has it.
+    #[serde(skip_serializing_if = "is_false")]
+    pub lock_version: bool,
+    /// The document has no default for this boolean, and the server's may be true.
+    #[serde(skip_serializing_if = "is_false")]
+    pub may_default_to_true: bool,
+    /// The mapping sets `read: never`, so no update sends back what a response has for it.
+    #[serde(skip_serializing_if = "is_false")]
+    pub never_read: bool,
     #[serde(skip_serializing_if = "is_default")]
     pub strictness: Strictness,
     #[serde(skip_serializing_if = "Option::is_none")]

@@ -29,6 +29,23 @@ impl Attribute {
         self.reset.as_ref().filter(|_| applies)
     }
 
+    /// Whether an update clears this secret when users remove it, although it is computed and has no reset. One that they
+    /// never configured stays.
+    pub fn is_cleared_secret(&self) -> bool {
+        self.sensitive
+            && self.presence == Presence::OptionalComputed
+            && matches!(self.sent, Sent::Always | Sent::OnUpdate)
+            && self.default.is_none()
+            && self.effective_reset().is_none()
+            && self.clear != Clear::Omit
+            && !self.replaces
+    }
+
+    /// Whether removing it from the configuration is a change even if it is computed.
+    pub fn is_removable(&self) -> bool {
+        self.effective_reset().is_some() || self.is_cleared_secret()
+    }
+
     /// Its `clear`, or the one that its reset implies.
     pub fn effective_clear(&self) -> Clear {
         match (self.clear, self.effective_reset()) {

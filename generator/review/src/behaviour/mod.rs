@@ -160,6 +160,7 @@ impl<'a> Behaviour<'a> {
             *former = self.mask_type_prefix(former);
         }
         let mut settings = effective(json!(resource), recorded, &resource.reasons);
+        settings["guesses"] = json!(recorded::unusual_guesses(&managed.resource.attributes, ""));
         let defaulted = self.model.extensions.defaulted(managed.type_name);
         settings["default_values"] = defaulted.collect();
         if let Some(own) = self.model.extensions.safeguards.get(managed.name()) {

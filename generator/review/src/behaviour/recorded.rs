@@ -5,7 +5,9 @@
 //! writes: {max_properties: 3}        update.max_properties: "3"
 //! ```
 
-use gen_model::model::{Attribute, Conversions, Fact, KeptBy, Poll, Reason, Resource, Strictness};
+use gen_model::model::{
+    Attribute, AttributeMap, Conversions, Fact, KeptBy, Poll, Reason, Resource, Strictness,
+};
 use serde_json::{Value as Json, json};
 use std::mem::take;
 
@@ -54,6 +56,10 @@ pub fn take_of_attribute(attribute: &mut Attribute) -> Recorded {
     let (strictness, kept_by) = (take(&mut handling.strictness), handling.kept_by.take());
     // The effective `reset` shows it.
     handling.reset_by_follow_up = false;
+    // `unusual_guesses` has these for the whole resource.
+    (handling.lock_version, handling.may_default_to_true) = (false, false);
+    // It only withholds a value that the provider would otherwise send back as it was read.
+    handling.never_read = false;
     let flags = [
         ("identity.key", take(&mut handling.identifies)),
         ("returned.maybe", take(&mut handling.maybe_returned)),
@@ -88,6 +94,27 @@ pub fn take_of_attribute(attribute: &mut Attribute) -> Recorded {
         ]);
     }
     recorded
+}
+
+/// The addresses of the arguments whose handling is not what their names suggest. Records up to 0.2.0 have none, because
+/// the runtime then went by the names.
+pub fn unusual_guesses(attributes: &AttributeMap, prefix: &str) -> Vec<String> {
+    let mut found = Vec::new();
+    for (name, attribute) in attributes {
+        let handling = attribute.handling;
+        if handling.lock_version != attribute.is_named_like_lock_version(name) {
+            found.push(format!("{prefix}{name}: lock_version"));
+        }
+        if handling.may_default_to_true != attribute.is_named_like_default_on(name) {
+            found.push(format!("{prefix}{name}: may_default_to_true"));
+        }
+        if attribute.presence.is_argument()
+            && let Some(members) = attribute.kind.object()
+        {
+            found.extend(unusual_guesses(members, &format!("{prefix}{name}.")));
+        }
+    }
+    found
 }
 
 pub fn take_polls(polls: &mut Vec<Poll>) -> (&'static str, Json) {

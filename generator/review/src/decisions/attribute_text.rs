@@ -257,6 +257,12 @@ fn reading(managed: Managed<'_>, address: &str, attribute: &Attribute) -> Vec<St
     if attribute.handling.strictness == Strictness::Similar {
         details.push("the server may normalise it without causing a diff".to_owned());
     }
+    if attribute.handling.lock_version {
+        details.push("taken for the object's version".to_owned());
+    }
+    if attribute.handling.may_default_to_true {
+        details.push("may be true by default".to_owned());
+    }
     if attribute.handling.kept_by == Some(KeptBy::Omission) {
         details.push("expects the server to keep an omitted secret".to_owned());
     }

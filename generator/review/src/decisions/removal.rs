@@ -2,7 +2,7 @@
 
 use super::Managed;
 use crate::spelling;
-use gen_input::mapping::keys::SettingsKey;
+
 use gen_model::model::{Attribute, Change, Clear, Kind, Literal, Presence, Reset, Sent};
 use tfsdk_conventions::secret;
 
@@ -82,7 +82,7 @@ impl Argument<'_> {
         }
         let replaces = attribute.replaces || self.outer.iter().any(|object| object.replaces);
         let is_fixed_member = replaces && !self.outer.is_empty();
-        let is_reset = attribute.effective_reset().is_some() && !is_fixed_member;
+        let is_reset = attribute.is_removable() && !is_fixed_member;
         if self.is_computed() && !is_reset {
             Removal::Keeps
         } else if replaces {
@@ -165,29 +165,17 @@ impl Argument<'_> {
         let may_send_false =
             attribute.kind == Kind::Boolean && attribute.effective_clear() != Clear::Null;
         match (self.removal(), attribute.effective_reset()) {
-            (Removal::Keeps, _) => Some(self.kept()),
+            (Removal::Keeps, _) => Some(KEPT.to_owned()),
             (Removal::Impossible, _) => None,
+            _ if attribute.is_cleared_secret() => {
+                Some("unsetting it clears it, and one that was never set stays".to_owned())
+            }
             (_, Some(Reset::To(_))) if !self.resets_to_empty_string() => None,
             (Removal::Updates, _) if may_send_false => {
                 Some("unsetting it restores the server's default or sends false".to_owned())
             }
             _ => Some("unsetting it restores the server's default".to_owned()),
         }
-    }
-
-    /// The mapping's `sensitive: true` keeps a removed value too, which the line does not show.
-    fn kept(&self) -> String {
-        let attribute = self.attribute;
-        let can_be_cleared = !attribute.replaces && attribute.clear == Clear::ByBody;
-        if !(attribute.sensitive && attribute.has_mapped(SettingsKey::Sensitive) && can_be_cleared)
-        {
-            return KEPT.to_owned();
-        }
-        let clear = match attribute.kind {
-            Kind::String | Kind::List(_) | Kind::Set(_) | Kind::Map(_) => "send_empty",
-            _ => "send_null",
-        };
-        format!("{KEPT}, as it is sensitive (to clear it, map it with `clear: {clear}`)")
     }
 
     /// `clear` applies only where an update follows the removal, and has no default or elements of others to send.

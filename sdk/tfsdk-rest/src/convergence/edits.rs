@@ -11,7 +11,6 @@
 //! ```
 
 use super::removal::null_members;
-use super::versions::{echo_versions, is_version};
 use super::visit::{Traversal, descend_if};
 use super::{Followers, Memory, Theirs, drop_masks, restore_filled};
 use crate::declaration::{Attribute, Kind, Presence};
@@ -53,9 +52,28 @@ impl Decision {
         for object in self.sides_mut() {
             drop_masks(attributes, config, object);
         }
-        for secret in &self.ignored_masks() {
+        for secret in self
+            .ignored_masks()
+            .iter()
+            .chain(&self.kept_by_server(config))
+        {
             *self = self.without(secret);
         }
+    }
+
+    /// The addresses of the unconfigured values outside collections that only the state has, and that the server keeps if
+    /// a request omits them. Someone may have changed them since.
+    fn kept_by_server(&self, config: &Value) -> Vec<String> {
+        let mut addresses = Vec::new();
+        self.walk(&mut |attribute, chain, values| {
+            let is_kept = attribute.is_kept_unread() && attribute.is_kept_by_omission();
+            let is_unchanged = !values.prior.is_null() && values.wanted == values.prior;
+            if is_kept && is_unchanged && at(config, &address(chain)).is_null() {
+                addresses.push(address(chain));
+            }
+            matches!(attribute.kind, Kind::Object(_))
+        });
+        addresses
     }
 
     /// The addresses of the secrets outside collections for which `ignore_changes` has put a mask into the plan.
@@ -75,7 +93,13 @@ impl Decision {
 
     /// Sends the versions for optimistic locking from `prior`, since the plan has them as unknown.
     pub(crate) fn send_versions(&mut self, prior: &Value) {
-        echo_versions(self.attributes, prior, self.plan_mut());
+        let traversal = Traversal::new(self.attributes, [prior]);
+        traversal.visit(self.plan_mut(), |place, planned, [prior]| {
+            if planned.is_unknown() && place.attribute.is_lock_version() {
+                planned.clone_from(prior);
+            }
+            descend_if(matches!(place.attribute.kind, Kind::Object(_)))
+        });
     }
 
     /// Sends the prior values that the server has derived from an old name, for a server that has rejected a request
@@ -113,7 +137,7 @@ fn assigned_addresses(
         let is_dropped =
             is_chosen_by_server && stored.is_null() && planned == at(content.prior, &address);
         // A version for optimistic locking must be the latest, even if the plan has a value for it.
-        let has_version = is_version(attribute) && !planned.is_null();
+        let has_version = attribute.is_lock_version() && !planned.is_null();
         let is_left_to_server = planned.is_unknown() || is_dropped || has_version;
         let is_assigned_argument = config.is_null() && !attribute.sensitive && is_left_to_server;
         let is_assigned = attribute.presence == Presence::Computed || is_assigned_argument;

@@ -36,9 +36,10 @@ pub(crate) fn mark_configured(
     let traversal = Traversal::new(attributes, [prior]);
     traversal.inspect(config, |place, config, _| {
         let attribute = place.attribute;
-        let is_reset = attribute.presence == Presence::OptionalComputed && attribute.is_reset();
+        let is_removable =
+            attribute.presence == Presence::OptionalComputed && attribute.is_removable();
         // An element that the prior state lacks has no position in the memory.
-        if is_reset && !config.is_null() && !place.key.starts_with(NEW_ELEMENT) {
+        if is_removable && !config.is_null() && !place.key.starts_with(NEW_ELEMENT) {
             memory.mark(&place.key, Fact::Configured);
         }
         Then::Descend

@@ -11,7 +11,7 @@
 //! | What is saved after a failed update? | `half_applied` |
 //! | What is known about the server's behaviour? | `memory` |
 //! | What does the plan of an update show? | `plan`; `variants` after a change of the variant; `create_only` for removals that it cannot show |
-//! | What does an update send? | `removal` for removed arguments; `restore` for filled-in values; `theirs` for changes by others; `versions` for optimistic locking; `ignored` for arguments whose changes Terraform ignores. `edits` applies these to a request |
+//! | What does an update send? | `removal` for removed arguments; `restore` for filled-in values; `theirs` for changes by others; `ignored` for arguments whose changes Terraform ignores. `edits` applies these to a request |
 //! | What must an update not send back? | `followers` and `stale` for values derived from a changed argument; `lowered` for flags that the server has turned off |
 //! | Has a write changed more than its plan showed? | `unplanned` in an update; `unconfigured` without a prior state; `losses` for JSON that is no argument |
 //! | What does the practitioner learn of a difference? | `findings` describes it, and `observations` suggests a mapping key |
@@ -65,7 +65,6 @@ mod theirs;
 pub(crate) mod unconfigured;
 pub(crate) mod unplanned;
 pub(crate) mod variants;
-mod versions;
 mod visit;
 
 pub(crate) use comparison::{
@@ -78,7 +77,7 @@ pub(crate) use followers::Followers;
 pub(crate) use half_applied::{mark_configured, unite_subsets};
 pub(crate) use import::{
     differs_only_by_import, hide_added, hide_unconfigured, is_unchanged_import, make_configurable,
-    record_imported_defaults, reduce_to_managed_part, unconfigured_changes,
+    record_imported_defaults, reduce_to_managed_part, unconfigured_changes, unconfigured_secrets,
 };
 pub(crate) use lowered::replace_lowered;
 pub(crate) use memory::{Memory, typed};

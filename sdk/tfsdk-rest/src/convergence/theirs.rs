@@ -7,7 +7,6 @@
 //! request                  PUT {"name": "Coffee", "colour": "red"}
 //! ```
 
-use super::versions::is_version;
 use super::visit::{Place, Then, Traversal, descend_if};
 use crate::declaration::Attribute;
 use crate::value::secrets::{mask, may_be_secret};
@@ -179,7 +178,7 @@ fn absence_shows_clearing(attribute: &Attribute, config: &Value, prior: &Value) 
 /// sibling, which the plan may set. Sending their version would defeat optimistic locking.
 fn can_be_theirs(attribute: &Attribute) -> bool {
     let stands_alone = !attribute.inline && !attribute.has_exclusions();
-    attribute.is_argument() && attribute.returned && stands_alone && !is_version(attribute)
+    attribute.is_argument() && attribute.returned && stands_alone && !attribute.is_lock_version()
 }
 
 /// Whether `value` is the secret itself, and not a mask or a hash of it.

@@ -1,6 +1,7 @@
 //! The declaration of an attribute: its Terraform schema, and how it maps to a property of the API.
 
 use super::compared::Compared;
+use super::flags::RESETS;
 use super::{Clear, Form, Kind, Literal, Validator, Wire};
 
 /// Who sets an attribute.
@@ -115,10 +116,8 @@ pub struct Attribute {
     /// The value to send when it is removed from the configuration.
     pub clear: Clear,
     compared: Compared,
-    /// Whether removing it restores the server's default. `default` is then the server's, and not planned for a create.
-    resets: bool,
-    /// The bits of [`super::flags`], in one byte to keep attributes small.
-    pub(super) flags: u8,
+    /// The bits of [`super::flags`], in two bytes to keep attributes small.
+    pub(super) flags: u16,
     /// Validators for the configured value.
     pub validators: &'static [Validator],
     /// The value when the configuration has none.
@@ -149,7 +148,6 @@ const fn new(name: &'static str, kind: Kind) -> Attribute {
             Kind::Json => Compared::Json,
             _ => Compared::Exact,
         },
-        resets: false,
         flags: 0,
         validators: &[],
         default: None,
@@ -392,7 +390,7 @@ impl Attribute {
 
     /// Removing it from the configuration restores the server's default, also if it is computed.
     pub const fn resets(mut self) -> Self {
-        self.resets = true;
+        self.flags |= RESETS;
         self
     }
 
@@ -407,20 +405,26 @@ impl Attribute {
         self.compared == Compared::Strict
     }
 
+    /// Whether removing it restores the server's default. `default` is then the server's, and not planned for a create.
     pub(crate) fn is_reset(&self) -> bool {
-        self.resets
+        self.flags & RESETS != 0
+    }
+
+    /// Whether its removal from the configuration is a change even if it is computed.
+    pub(crate) fn is_removable(&self) -> bool {
+        self.is_reset() || self.is_cleared_when_removed()
     }
 
     /// Whether any value but the default is a diff while it is not configured.
     pub(crate) fn is_enforced(&self) -> bool {
-        self.resets && (self.default.is_some() || matches!(self.kind, Kind::Boolean))
+        self.is_reset() && (self.default.is_some() || matches!(self.kind, Kind::Boolean))
     }
 
     /// Whether only the state has its value, which stays while it is not configured.
     pub(crate) fn is_kept_unread(&self) -> bool {
         self.presence == Presence::OptionalComputed
             && !self.returned
-            && !self.resets
+            && !self.is_reset()
             && self.default.is_none()
     }
 
@@ -436,7 +440,7 @@ impl Attribute {
     }
 
     pub(crate) fn provider_default(&self) -> Option<&'static Literal> {
-        self.default.filter(|_| !self.resets)
+        self.default.filter(|_| !self.is_reset())
     }
 
     /// Markdown for documentation.

@@ -11,17 +11,30 @@ pub struct Element {
     pub parent: &'static str,
     /// JSON pointer to the list or map in the parent.
     pub at: &'static str,
+    /// The parent's values that a request has elsewhere than a response, each with both JSON pointers, as in
+    /// [`Attribute::read_and_sent_at`](super::Attribute::read_and_sent_at).
+    pub moved: &'static [&'static [&'static str; 2]],
 }
 
 /// An element of the list at `at` in a parent that is the whole response body.
 pub const fn element(at: &'static str) -> Element {
-    Element { parent: "", at }
+    Element {
+        parent: "",
+        at,
+        moved: &[],
+    }
 }
 
 impl Element {
     /// Sets the JSON pointer to the parent in the `read` response.
     pub const fn parent(mut self, pointer: &'static str) -> Self {
         self.parent = pointer;
+        self
+    }
+
+    /// Sets the parent's values that a request has elsewhere than a response: `["/policy/id", "/policy_id"]`.
+    pub const fn moved(mut self, pointers: &'static [&'static [&'static str; 2]]) -> Self {
+        self.moved = pointers;
         self
     }
 }

@@ -1,19 +1,24 @@
-//! The rare properties of an attribute, which share one byte.
+//! The rare properties of an attribute, which share two bytes.
 
 use super::Attribute;
 
 /// The provider must not assume that the value follows an argument that it resembles.
-const SURVIVES_RENAMES: u8 = 1;
+const SURVIVES_RENAMES: u16 = 1;
 /// Responses may lack the value although the API has stored it.
-const MAYBE_RETURNED: u8 = 2;
+const MAYBE_RETURNED: u16 = 2;
 /// The value identifies the object, although no path has it.
-const IDENTIFIES: u8 = 4;
+const IDENTIFIES: u16 = 4;
 /// A similar value in the response to a write needs no warning.
-const ACCEPTS_SIMILAR: u8 = 8;
-const KEEPS_IMPORTED: u8 = 16;
-const SENT_BACK: u8 = 32;
-const KEPT_BY_OMISSION: u8 = 64;
-const KEPT_BY_MASK: u8 = 128;
+const ACCEPTS_SIMILAR: u16 = 8;
+const KEEPS_IMPORTED: u16 = 16;
+const SENT_BACK: u16 = 32;
+const KEPT_BY_OMISSION: u16 = 64;
+const KEPT_BY_MASK: u16 = 128;
+pub(super) const RESETS: u16 = 256;
+const CLEARED_WHEN_REMOVED: u16 = 512;
+const LOCK_VERSION: u16 = 1024;
+const MAY_DEFAULT_TO_TRUE: u16 = 2048;
+const NEVER_READ: u16 = 4096;
 
 impl Attribute {
     /// States that a computed string stays when the object is renamed. Otherwise one that resembles the old name is
@@ -68,6 +73,49 @@ impl Attribute {
     pub const fn kept_by_mask(mut self) -> Self {
         self.flags |= KEPT_BY_MASK;
         self
+    }
+
+    /// For an optional and computed secret: an update clears it if users remove it from the configuration. One that they
+    /// never configured stays.
+    pub const fn cleared_when_removed(mut self) -> Self {
+        self.flags |= CLEARED_WHEN_REMOVED;
+        self
+    }
+
+    /// States that the argument is the object's version for optimistic locking. While it is not configured, an update
+    /// sends the one in the state.
+    pub const fn lock_version(mut self) -> Self {
+        self.flags |= LOCK_VERSION;
+        self
+    }
+
+    /// States that the server's default of this boolean may be true. An imported value then stays while it is not
+    /// configured, and a removal by null is never repeated with false.
+    pub const fn may_default_to_true(mut self) -> Self {
+        self.flags |= MAY_DEFAULT_TO_TRUE;
+        self
+    }
+
+    /// States that a response may have another value here than a request takes, so that no update sends it back.
+    pub const fn never_read(mut self) -> Self {
+        self.flags |= NEVER_READ;
+        self
+    }
+
+    pub(crate) fn is_cleared_when_removed(&self) -> bool {
+        self.flags & CLEARED_WHEN_REMOVED != 0
+    }
+
+    pub(crate) fn is_lock_version(&self) -> bool {
+        self.flags & LOCK_VERSION != 0
+    }
+
+    pub(crate) fn is_possibly_true_by_default(&self) -> bool {
+        self.flags & MAY_DEFAULT_TO_TRUE != 0
+    }
+
+    pub(crate) fn is_never_read(&self) -> bool {
+        self.flags & NEVER_READ != 0
     }
 
     pub(crate) fn is_kept_by_omission(&self) -> bool {

@@ -298,7 +298,7 @@ fn marks(
     let is_kept = shown == Shown::Configured
         && attribute.presence == Presence::OptionalComputed
         && attribute.default.is_none()
-        && (attribute.effective_reset().is_none() || is_fixed);
+        && (!attribute.is_removable() || is_fixed);
     let all = [
         (attribute.sensitive, ", Sensitive"),
         (is_argument && attribute.write_only, ", Write-only"),

@@ -100,6 +100,9 @@ pub(super) fn handling() -> Handling {
         sent_back: true,
         survives_renames: true,
         keeps_imported: true,
+        lock_version: true,
+        may_default_to_true: true,
+        never_read: true,
         strictness: Strictness::Similar,
         kept_by: Some(KeptBy::Omission),
         ..Handling::default()

@@ -149,6 +149,18 @@ fn element(name: &str, attribute: &model::Attribute, object: String) -> Expressi
     if attribute.handling.sent_back {
         chain = chain.method("sent_back", []);
     }
+    if attribute.is_cleared_secret() {
+        chain = chain.method("cleared_when_removed", []);
+    }
+    if attribute.handling.lock_version {
+        chain = chain.method("lock_version", []);
+    }
+    if attribute.handling.may_default_to_true {
+        chain = chain.method("may_default_to_true", []);
+    }
+    if attribute.handling.never_read {
+        chain = chain.method("never_read", []);
+    }
     if attribute.replaces {
         chain = chain.method("forces_replacement", []);
     }

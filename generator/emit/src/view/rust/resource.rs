@@ -166,6 +166,12 @@ fn with_existing_objects(mut chain: Expression, resource: &model::Resource) -> E
         if !element.parent.is_empty() {
             own = own.method("parent", [string(&element.parent)]);
         }
+        if !element.moved.is_empty() {
+            let pair = |pointers: &[String; 2]| {
+                slice(pointers.iter().map(|pointer| string(pointer)).collect())
+            };
+            own = own.method("moved", [slice(element.moved.iter().map(pair).collect())]);
+        }
         chain = chain.method("element", [reference(own)]);
     }
     match resource.on_conflict {

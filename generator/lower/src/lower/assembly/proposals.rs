@@ -13,7 +13,9 @@ use crate::lower::lifecycle::then;
 use crate::lower::lint::confidence;
 use crate::lower::locked::{self, Lock};
 use crate::lower::overrides::renaming;
-use crate::lower::resource::{self, list_resource, missing_create, refresh, unoffered};
+use crate::lower::resource::{
+    self, guesses, kept_secrets, list_resource, missing_create, refresh, unoffered,
+};
 use crate::lower::selection::{self, extent};
 use crate::mapping::{Extent, Lookups, ResourceMapping};
 use crate::model::{Candidate, Confidence, Fact, Provider, Resource, Skipped, Topic};
@@ -90,7 +92,7 @@ pub fn add(
         has_additions.then(|| provider.resources.keys().cloned().collect());
     let split_names = split::lower(subject, locked, provider, sink).unwrap_or_else(|| {
         match lower_if_confident(subject, locked, provider, sink) {
-            Ok(resource) => add_resource(subject, resource, provider, sink),
+            Ok(resource) => add_resource(subject, locked, resource, provider, sink),
             Err(because) => add_read_only(subject, &because, provider, sink),
         }
         Vec::new()
@@ -145,12 +147,18 @@ fn is_wanted(subject: Subject<'_>) -> bool {
 
 fn add_resource(
     subject: Subject<'_>,
+    locked: &Lock<'_>,
     mut resource: Resource,
     provider: &mut Provider,
     sink: &mut Sink,
 ) {
     let (context, type_name) = (subject.context, subject.type_name(provider));
     unoffered::decide(context, &mut resource);
+    kept_secrets::decide(context, &mut resource);
+    guesses::decide(
+        &mut resource.attributes,
+        locked.attributes_of(&subject.proposal.name),
+    );
     context.share(&mut resource.attributes);
     tree::record_dropped(provider, &type_name, &resource.reasons);
     list_resource::add(context, subject.proposal, subject.entry, &mut resource);

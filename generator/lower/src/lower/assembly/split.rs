@@ -10,7 +10,9 @@ use crate::lower::field::per_body::Shapes;
 use crate::lower::locked::{self, Lock};
 use crate::lower::overrides::{documentation, renaming};
 use crate::lower::reference::lookup::unmatched;
-use crate::lower::resource::{self, list_resource, missing_create, refresh, unoffered};
+use crate::lower::resource::{
+    self, guesses, kept_secrets, list_resource, missing_create, refresh, unoffered,
+};
 use crate::lower::union::naming::{self, Naming};
 use crate::mapping::{OperationMapping, ResourceMapping, Variants};
 use crate::model::data::SplitVariant;
@@ -84,7 +86,9 @@ pub fn lower(
             entry: Some(&entry),
         };
         match locked::resource::lower(subject, locked, Some(variant), sink) {
-            Ok(resource) => add_variant(subject, provider, (&entry, variant), resource, sink),
+            Ok(resource) => {
+                add_variant(subject, locked, provider, (&entry, variant), resource, sink)
+            }
             Err(because) => sink.push(
                 Diagnostic::error(
                     Code::ResourceIncomplete,
@@ -102,6 +106,7 @@ pub fn lower(
 
 fn add_variant(
     subject: Subject<'_>,
+    locked: &Lock<'_>,
     provider: &mut Provider,
     (entry, variant): (&ResourceMapping, &str),
     mut resource: Resource,
@@ -122,6 +127,11 @@ fn add_variant(
         return;
     }
     unoffered::decide(context, &mut resource);
+    kept_secrets::decide(context, &mut resource);
+    guesses::decide(
+        &mut resource.attributes,
+        locked.attributes_of(&subject.proposal.name),
+    );
     context.share(&mut resource.attributes);
     // Only a constant discriminator can filter the other variants out of the list.
     if resource

@@ -42,9 +42,9 @@ pub fn lower(
     let no_examples = mapped_type.map(|_| parent.by_direction(|_| Some(Rc::default()), |_| None));
     let (owner, parent) = (parent, no_examples.as_ref().unwrap_or(parent));
     usage.shapes = examples::inherit(usage.shapes, parent, &field.wire);
-    let unordered_reason =
-        unordered::because(api, field, name, &usage.shapes).filter(|_| scope.may_reorder(name));
-    if unordered_reason.is_some() {
+    let unordered_evidence =
+        unordered::evidence(api, field, name, &usage.shapes).filter(|_| scope.may_reorder(name));
+    if unordered_evidence == Some(unordered::Evidence::Described) {
         usage.shapes = unordered::as_unique(&usage.shapes);
     }
     let Some(schema) = compatibility::widened(&usage.shapes) else {
@@ -88,8 +88,8 @@ pub fn lower(
     super::listed_secrets::hide(api, documented, owner, &mut attribute);
     attribute.sensitive |= mapped_type.is_some_and(|mapped_type| mapped_type.has_secret);
     attribute.sent_at = field.sent_at.clone().unwrap_or_default();
-    if let Some(because) = unordered_reason {
-        unordered::explain(&mut attribute, because);
+    if let Some(evidence) = unordered_evidence {
+        unordered::apply(&mut attribute, evidence);
     }
     if !field.reasons.is_empty() {
         attribute.reasons.extend_from_slice(&field.reasons);

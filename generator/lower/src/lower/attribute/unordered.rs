@@ -1,46 +1,62 @@
-//! Guesses from names and descriptions which arrays are sets although they lack `uniqueItems`, such as `tags`.
+//! Finds the arrays whose order does not matter although they lack `uniqueItems`.
+//!
+//! | Evidence | Example | Result |
+//! | --- | --- | --- |
+//! | The description says so | "In any order" | A set |
+//! | A guess, for strings and integers | `tags`, `policy_ids` | A list that is sent as it is written, and whose order causes no diff |
+//!
+//! A guess makes no set, since Terraform would sort that, and drop its duplicates.
 
 use crate::infer::prose;
 use crate::lexicon::ordering;
 use crate::lower::field::Field;
 use crate::lower::field::per_body::Shapes;
-use crate::model::{Attribute, Fact, Kind, Validator};
+use crate::model::{Attribute, Equality, Fact, Kind, Validator};
 use crate::openapi::{Api, Schema, Shape};
 use std::rc::Rc;
 
-/// Why the argument `name` is unordered, if it is.
-pub fn because(api: &Api, field: &Field, name: &str, shapes: &Shapes) -> Option<&'static str> {
-    let array = shapes.request().filter(|one| !one.unique_items)?;
+/// Why an array is unordered.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum Evidence {
+    Described,
+    Guessed(&'static str),
+}
+
+/// `None` if the order of the argument `name` may matter.
+pub fn evidence(api: &Api, field: &Field, name: &str, shapes: &Shapes) -> Option<Evidence> {
+    let array = shapes.request().filter(|array| !array.unique_items)?;
     let Shape::Array(Some(element)) = &array.shape else {
         return None;
     };
+    if prose::is_unordered(&array.description) {
+        return Some(Evidence::Described);
+    }
     let element = api.schema(element);
-    let has_key_elements = matches!(
+    // Terraform shows a reordered list of objects as a change, which must then be sent.
+    if !matches!(
         element.shape,
         Shape::String | Shape::Integer | Shape::Scalar(_)
-    );
+    ) {
+        return None;
+    }
     let last = name.rsplit('_').next().unwrap_or_default();
-    let because = if prose::is_unordered(&array.description) {
-        return Some("its description says that the order does not matter");
-    } else if ordering::MEMBERSHIPS.contains(&last)
-        || has_key_elements && ordering::UNORDERED_SCALARS.contains(&last)
-    {
-        "servers often reorder collections of this name"
-    } else if has_key_elements
-        && name
+    let because =
+        if ordering::MEMBERSHIPS.contains(&last) || ordering::UNORDERED_SCALARS.contains(&last) {
+            "servers often reorder collections of this name"
+        } else if name
             .split('_')
             .any(|word| ordering::FILTERS.contains(&word))
-    {
-        "its name suggests that only membership matters"
-    } else if has_key_elements && field.wire.contains("/*/") {
-        "it refers to other objects, which servers often reorder"
-    } else if element.shape == Shape::String && element.values.len() > 1 {
-        "its elements are enum values"
-    } else {
-        return None;
-    };
-    let descriptions = shapes.all().map(|one| &*one.description);
-    (!seems_ordered(name, descriptions)).then_some(because)
+        {
+            "its name suggests that only membership matters"
+        } else if field.wire.contains("/*/") {
+            "it refers to other objects, which servers often reorder"
+        } else if element.shape == Shape::String && element.values.len() > 1 {
+            "its elements are enum values"
+        } else {
+            return None;
+        };
+    let descriptions = shapes.all().map(|schema| &*schema.description);
+    (!seems_ordered(name, descriptions)).then_some(Evidence::Guessed(because))
 }
 
 /// Whether the name of an array, or one of its descriptions, suggests that its order matters.
@@ -60,12 +76,24 @@ pub fn as_unique(shapes: &Shapes) -> Shapes {
     })
 }
 
-/// Replaces the validator and the reasons that came from [`as_unique`] with the real reason.
-pub fn explain(attribute: &mut Attribute, because: &str) {
-    attribute.validators.retain(|one| *one != Validator::Unique);
-    let reasons = &mut attribute.reasons;
-    reasons.retain(|one| !one.is(Fact::Set) && !one.is(Fact::ComputedMembers));
-    reasons.push(Fact::Unordered.because(because));
+/// Completes the attribute. A described one was lowered [`as_unique`], and loses the validator and the reasons of that.
+pub fn apply(attribute: &mut Attribute, evidence: Evidence) {
+    let because = match evidence {
+        Evidence::Described => {
+            attribute
+                .validators
+                .retain(|validator| *validator != Validator::Unique);
+            let reasons = &mut attribute.reasons;
+            reasons.retain(|reason| !reason.is(Fact::Set) && !reason.is(Fact::ComputedMembers));
+            "its description says that the order does not matter"
+        }
+        Evidence::Guessed(because) if matches!(attribute.kind, Kind::List(_)) => {
+            attribute.equality = Equality::Unordered;
+            because
+        }
+        Evidence::Guessed(_) => return,
+    };
+    attribute.reasons.push(Fact::Unordered.because(because));
 }
 
 /// Undoes this inference.

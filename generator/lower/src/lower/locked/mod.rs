@@ -128,6 +128,13 @@ impl<'a> Lock<'a> {
         self.contested.borrow().contains(name)
     }
 
+    /// The locked attributes of a resource, unless `--update` names it. `name` has no prefix.
+    pub fn attributes_of(&self, name: &str) -> Option<&'a AttributeMap> {
+        let model = self.previous?.model;
+        let resource = model.resources.get(&format!("{}_{name}", model.name))?;
+        (!self.is_updated(name)).then_some(&*resource.attributes)
+    }
+
     /// Whether the document's `path` asks for another key than the locked `call` did. It never does without a lock.
     fn asks_for_other_key(
         &self,

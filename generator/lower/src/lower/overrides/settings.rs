@@ -141,6 +141,8 @@ pub fn set(attribute: &mut Attribute, entry: &AttributeMapping) {
         attribute.replaces = false;
     }
     if let Some(returned) = entry.returned {
+        attribute.handling.never_read =
+            !returned && attribute.presence.is_argument() && !attribute.write_only;
         attribute.returned = if returned {
             Returned::Always
         } else {

@@ -3,7 +3,7 @@
 
 use crate::diagnostic::{Code, Diagnostic, Sink};
 use crate::mapping::{Placed, ProviderMapping};
-use crate::model::{Attribute, Kind, Presence, Provider, Resource, Sent};
+use crate::model::{Attribute, Fact, Kind, Presence, Provider, Resource, Sent};
 use std::collections::BTreeMap;
 use tfsdk_conventions::default_values::{all_name, default_name, key_and_value};
 use tfsdk_conventions::suggestion::{Suggestion, Value};
@@ -32,7 +32,10 @@ impl Collection {
             _ if attribute.write_only => return None,
             Kind::Map(one) if **one == Kind::String => (Argument::Map, false),
             Kind::Set(one) if **one == Kind::String => (Argument::Set, false),
-            Kind::List(one) if **one == Kind::String => (Argument::Set, true),
+            // A list such as `tags` is as good as a set.
+            Kind::List(one) if **one == Kind::String => {
+                (Argument::Set, !attribute.is(Fact::Unordered))
+            }
             Kind::List(one) | Kind::Set(one) => {
                 let Kind::Object(members) = &**one else {
                     return None;
@@ -140,7 +143,7 @@ impl<'a> Entry<'a> {
             .resources_with_attribute()
             .filter_map(|(.., own)| match takes_lists {
                 true => Some(Collection::of(own)?.argument == Argument::Set),
-                false => Some(matches!(own.kind, Kind::Set(_))),
+                false => Some(matches!(own.kind, Kind::Set(_)) || own.is(Fact::Unordered)),
             });
         let (sets, others): (Vec<bool>, Vec<bool>) = votes.partition(|is_set| *is_set);
         match sets.len() > others.len() {

@@ -78,7 +78,7 @@ impl Comparison<'_> {
     /// Records that an optional and computed argument is configured, so that a plan notices its removal.
     fn learn_configured(&mut self, node: &Node<'_>) {
         let is_computed = node.attribute.presence == Presence::OptionalComputed;
-        if is_computed && node.attribute.is_reset() && !node.config.is_null() {
+        if is_computed && node.attribute.is_removable() && !node.config.is_null() {
             self.learn(node, Fact::Configured);
         }
     }

@@ -13,10 +13,11 @@
 //! update calls [`reduce_to_managed_part`], so that it does not remove `b` in the second row.
 
 use crate::convergence::memory::Memory;
-use crate::convergence::visit::{Then, Traversal, descend_if};
+use crate::convergence::visit::{Then, Traversal, any_inside, descend_if};
 use crate::declaration::{Attribute, Equality, Kind};
 use crate::value::equality::json_text;
 use crate::value::{View, changed, equal, is_zero_for};
+use crate::wire::request::Content;
 use std::collections::BTreeSet;
 use tfsdk::Value;
 
@@ -120,6 +121,38 @@ pub(crate) fn unconfigured_changes(
         descend_if(attribute.is_argument() && !config.is_null())
     });
     addresses
+}
+
+/// The addresses of the secrets that the plan erases only because the configuration does not mention them.
+pub(crate) fn unconfigured_secrets(
+    attributes: &'static [Attribute],
+    content: Content<'_>,
+) -> BTreeSet<String> {
+    let mut addresses = BTreeSet::new();
+    let traversal = Traversal::new(attributes, [content.prior]);
+    traversal.inspect(content.plan, |place, planned, [prior]| {
+        let attribute = place.attribute;
+        // Another variant or element takes the secrets of the former one with it.
+        let is_replaced = place.in_renamed_element || place.is_of_other_variant;
+        if is_replaced || !attribute.is_argument() {
+            return Then::Skip;
+        }
+        if planned.is_null() && !attribute.is_form() && has_secret(attribute, prior) {
+            addresses.insert(place.address());
+        }
+        Then::Descend
+    });
+    addresses
+}
+
+fn has_secret(attribute: &Attribute, value: &Value) -> bool {
+    let is_secret = |attribute: &Attribute, value: &Value| {
+        attribute.sensitive && attribute.is_argument() && !is_zero_for(attribute, value)
+    };
+    is_secret(attribute, value)
+        || any_inside(&attribute.kind, value, &Value::Null, |inner, value, _| {
+            is_secret(inner, value)
+        })
 }
 
 /// Whether the change from `prior` to `planned` makes the server lose a value.

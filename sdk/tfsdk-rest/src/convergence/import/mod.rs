@@ -22,6 +22,7 @@ mod unmanaged;
 pub(crate) use configurable::make_configurable;
 pub(crate) use first_plan::{
     differs_only_by_import, is_unchanged_import, reduce_to_managed_part, unconfigured_changes,
+    unconfigured_secrets,
 };
-pub(super) use unmanaged::is_often_on;
+
 pub(crate) use unmanaged::{hide_added, hide_unconfigured, record_imported_defaults};

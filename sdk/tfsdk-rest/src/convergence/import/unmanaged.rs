@@ -15,11 +15,10 @@ use crate::convergence::memory::{Fact, Memory};
 use crate::convergence::visit::{Then, Traversal, descend_if};
 use crate::declaration::{Attribute, Presence, Resource};
 use tfsdk::Value;
-use tfsdk_conventions::is_listed;
 
 /// Records an imported value as the argument's default, so that plans do not reset it while it is not configured. That
 /// is done where the mapping asks for it, and for a boolean without a documented default that the server may have
-/// turned on: one with a name such as `enabled`, or any of a singleton, which Terraform never creates.
+/// turned on: one that is declared so, or any of a singleton, which Terraform never creates.
 pub(crate) fn record_imported_defaults(
     resource: &Resource,
     is_singleton: bool,
@@ -31,7 +30,8 @@ pub(crate) fn record_imported_defaults(
         let attribute = place.attribute;
         let is_flag_without_default =
             matches!(value, Value::Bool(_)) && attribute.server_default().is_none();
-        let may_be_default = is_flag_without_default && (is_singleton || is_often_on(attribute));
+        let may_be_default =
+            is_flag_without_default && (is_singleton || attribute.is_possibly_true_by_default());
         let is_declared_kept =
             attribute.is_kept_after_import() && !value.is_null() && !place.holds_secret();
         let would_be_reset = attribute.is_reset()
@@ -42,13 +42,6 @@ pub(crate) fn record_imported_defaults(
         }
         descend_if(attribute.is_argument())
     });
-}
-
-/// Whether the name of a flag suggests that its default may be true.
-pub(in crate::convergence) fn is_often_on(flag: &Attribute) -> bool {
-    const WORDS: &str = "active allow allowed auto can enable enabled has include notify send show use validate \
-        verification verify visible";
-    flag.name.split('_').any(|word| is_listed(word, WORDS))
 }
 
 /// Moves the values of an adopted object that `plan` lacks from `state` to a new memory: the plan to create the object

@@ -106,6 +106,12 @@ impl Memory {
         self.has(&key, Fact::Added) || self.has_below(&key, Fact::Added)
     }
 
+    /// Whether a value inside the top-level `attribute` is recorded only by its digest, so that no request can take it
+    /// from here.
+    pub(crate) fn has_digest_in(&self, attribute: &Attribute) -> bool {
+        self.has_below(&top_level_key(attribute), Fact::Digest)
+    }
+
     /// Whether the state has a subset (a JSON document of which only the configured members count) as the server
     /// returned it, and not as it was configured. It may then have members that are not Terraform's.
     pub(super) fn has_read_subset(&self, attribute: &Attribute, key: &str) -> bool {

@@ -29,7 +29,7 @@ pub(crate) fn take_server_choices(
                 // An argument with a default, or one that is being removed, has a planned value that the repair must
                 // still reach.
                 let has_default = attribute.default.is_some() || attribute.is_enforced();
-                let is_removal = planned.is_null() && attribute.is_reset();
+                let is_removal = planned.is_null() && attribute.is_removable();
                 let is_blanked = is_zero_for(attribute, stored);
                 config.is_null() && !has_default && !is_removal && !is_blanked
             }

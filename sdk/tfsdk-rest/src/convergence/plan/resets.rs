@@ -10,7 +10,7 @@
 //! ```
 //!
 //! A *reset* argument returns to its default when it is removed. An *enforced* one (a boolean, or one with a declared
-//! default) also returns to it after drift, although it was never configured.
+//! default) also returns to it after drift, although it was never configured. A removed secret is planned as unknown too.
 
 use crate::convergence::is_respelled;
 use crate::convergence::memory::{Fact, Memory, top_level_key};
@@ -40,7 +40,7 @@ pub(crate) fn reset_removed(
             return Then::Descend;
         }
         let attribute = place.attribute;
-        let can_be_reset = attribute.is_reset()
+        let can_be_reset = attribute.is_removable()
             && attribute.presence == Presence::OptionalComputed
             && !place.is_create_only;
         let keeps_prior_value = planned == prior && !prior.is_null();

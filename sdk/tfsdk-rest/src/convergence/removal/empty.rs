@@ -9,7 +9,6 @@
 //! number                       none: 0 is a value of its own
 //! ```
 
-use crate::convergence::import::is_often_on;
 use crate::declaration::{Attribute, Clear, Kind, Presence};
 use crate::schema::is_valid;
 use crate::value::{is_zero_for, member};
@@ -35,6 +34,7 @@ pub(super) fn is_string_chosen_by_server(attribute: &Attribute) -> bool {
     attribute.presence == Presence::OptionalComputed
         && matches!(attribute.kind, Kind::String)
         && attribute.returned
+        && !attribute.is_cleared_when_removed()
 }
 
 /// Whether a removal tries the empty value by itself, so that no warning needs to suggest `clear: send_empty`. It does
@@ -50,7 +50,7 @@ pub(in crate::convergence) fn is_flag_cleared_only_by_null(attribute: &Attribute
     let is_nullable_flag =
         matches!(attribute.kind, Kind::Boolean) && attribute.clear == Clear::Null;
     let may_default_to_true =
-        is_often_on(attribute) || attribute.presence == Presence::OptionalComputed;
+        attribute.is_possibly_true_by_default() || attribute.presence == Presence::OptionalComputed;
     is_nullable_flag && attribute.is_reset() && may_default_to_true
 }
 

@@ -11,6 +11,10 @@ impl Removed<'_> {
     /// The choice for a server that may have rejected a null.
     pub(super) fn choice_without_null(&self) -> Choice {
         let first = self.first_choice();
+        // A server that rejects an empty secret may still take null.
+        if self.is_unverifiable_secret() && !self.has_declared_clear() && first != Choice::null() {
+            return Choice::null();
+        }
         if first == Choice::null() {
             return Choice::Implicit;
         }
@@ -30,6 +34,10 @@ impl Removed<'_> {
     /// update then succeeds, and the comparison warns of the value that stayed. That needs a read that returns it.
     pub(super) fn last_resort(&self) -> Choice {
         let first = self.first_choice();
+        // A server that takes neither may erase the secret that a full body omits, unless it is known to keep it.
+        if self.is_unverifiable_secret() && !self.attribute.is_kept_by_omission() {
+            return Choice::Implicit;
+        }
         if first != Choice::Implicit || self.has_declared_clear() || !self.attribute.returned {
             return first;
         }

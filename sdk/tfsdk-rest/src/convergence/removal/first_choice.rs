@@ -7,6 +7,7 @@
 //! a reset string                                 PUT      Implicit: the body omits it
 //! a reset string                                 PATCH    ""
 //! a nested one that reads do not return          PATCH    null
+//! a secret that reads do not return              PUT      "", or null if that is invalid
 //! ```
 //!
 //! A *reset* argument returns to its default when it is removed. `may_be_merged` holds for a *plain* PATCH, whose media
@@ -43,6 +44,9 @@ impl Removed<'_> {
             {
                 return Choice::Explicit(empty);
             }
+        }
+        if self.is_unverifiable_secret() {
+            return empty(attribute, &Value::Null).map_or_else(Choice::null, Choice::Explicit);
         }
         if self.may_stay_unnoticed() {
             return Choice::null();
@@ -91,6 +95,12 @@ impl Removed<'_> {
             matches!(kind, Kind::Map(_)) && body_style(self.update) == Body::Full;
         // A plain PATCH has no defined meaning for null.
         self.is_top_level && (may_be_merged(self.update) || is_map_in_full_body)
+    }
+
+    /// Whether a full body would only omit the secret. Many servers then keep it, and no read would show that.
+    pub(super) fn is_unverifiable_secret(&self) -> bool {
+        let attribute = self.attribute;
+        attribute.sensitive && !attribute.returned && View::of(self.update) == View::Whole
     }
 
     /// Whether a server that merges nested objects would keep the omitted value, and no read would show that.

@@ -28,7 +28,7 @@ mod second_choice;
 pub(crate) use attempts::Removal;
 pub(super) use empty::{is_flag_cleared_only_by_null, tries_empty};
 
-use super::memory::{Fact, Memory, top_level_key};
+use super::memory::{Fact, Memory};
 use super::visit::{Traversal, descend_if};
 use crate::declaration::Attribute;
 use crate::value::{is_zero_for, member, put};
@@ -58,23 +58,29 @@ pub(crate) fn mark(
     });
 }
 
-/// `state` without the top-level objects that `plan` returns to their default. The secrets in them must not be copied
-/// from `state` into the new one.
+/// `state` without the secrets and objects that `plan` removes. Their secrets must not be copied from `state` into the
+/// new one. `prior` gives the elements their positions in the memory.
 pub(crate) fn without_removed<'a>(
-    attributes: &[Attribute],
+    attributes: &'static [Attribute],
     memory: &Memory,
-    plan: &Value,
+    [prior, plan]: [&Value; 2],
     state: &'a Value,
 ) -> Cow<'a, Value> {
-    let mut state = Cow::Borrowed(state);
-    for attribute in attributes {
-        let is_unknown_object =
-            !attribute.kind.members().is_empty() && member(plan, attribute.name).is_unknown();
-        if is_unknown_object && memory.has(&top_level_key(attribute), Fact::Configured) {
-            put(state.to_mut(), attribute.name, Value::Null);
-        }
+    if plan.is_wholly_known() || !memory.has_anywhere(Fact::Configured) {
+        return Cow::Borrowed(state);
     }
-    state
+    let mut state = state.clone();
+    let traversal = Traversal::new(attributes, [prior, plan]);
+    traversal.visit(&mut state, |place, value, [_, planned]| {
+        let attribute = place.attribute;
+        let may_have_secret =
+            attribute.is_cleared_when_removed() || !attribute.kind.members().is_empty();
+        if may_have_secret && planned.is_unknown() && memory.has(&place.key, Fact::Configured) {
+            *value = Value::Null;
+        }
+        descend_if(!planned.is_wholly_known())
+    });
+    Cow::Owned(state)
 }
 
 /// Where `request` has an emptied object in place of one that `plan` removes, sets those members to null that a merging

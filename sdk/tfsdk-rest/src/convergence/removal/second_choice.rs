@@ -47,7 +47,7 @@ impl Removed<'_> {
             // A server that merges ignores `{}`. The repeated request has null for each remaining key.
             Sent::Explicit if is_merged_by_key => first,
             Sent::Null => Choice::explicit_if_some(empty()),
-            Sent::Nothing if attribute.is_reset() => {
+            Sent::Nothing if attribute.is_removable() => {
                 empty().map_or_else(Choice::null, Choice::Explicit)
             }
             Sent::Explicit | Sent::EmptyList | Sent::Nothing => Choice::null(),

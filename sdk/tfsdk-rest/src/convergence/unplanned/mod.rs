@@ -21,7 +21,6 @@ pub(super) use same_object::counterparts;
 pub(crate) use same_object::has_another_id;
 pub(crate) use search::find;
 
-use super::versions::is_version;
 use crate::declaration::Attribute;
 use crate::value::member;
 use std::collections::BTreeSet;
@@ -61,7 +60,10 @@ impl Sides<'_> {
 
 /// Whether reads show the argument, and a change of it is not part of every write.
 pub(super) fn is_compared(attribute: &Attribute) -> bool {
-    attribute.is_argument() && attribute.returned && !attribute.write_only && !is_version(attribute)
+    attribute.is_argument()
+        && attribute.returned
+        && !attribute.write_only
+        && !attribute.is_lock_version()
 }
 
 /// Whether `attribute` is a variant, or `object` sets an argument that conflicts with it. The server then derives or

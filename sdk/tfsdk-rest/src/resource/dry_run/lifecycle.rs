@@ -53,7 +53,7 @@ fn without_optional(attributes: &'static [Attribute], object: &Value) -> Value {
     for attribute in attributes.iter().filter(in_place) {
         let own = member(object, attribute.name);
         let is_removable = attribute.presence == Presence::Optional
-            || attribute.is_reset()
+            || attribute.is_removable()
             || attribute.provider_default().is_some();
         let planned = match attribute.kind {
             _ if is_removable && !attribute.is_form() => {

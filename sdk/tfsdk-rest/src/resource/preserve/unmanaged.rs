@@ -79,7 +79,9 @@ pub(super) fn may_contain_unmanaged(write: Write<'_>, attribute: &Attribute) -> 
     let is_in_object = pointer::in_request(attribute).rfind('/') > Some(0);
     let may_replace_object =
         View::of(write.operation) != View::Merge && !is_json_patch(write.operation);
+    let has_hidden_entries = may_replace_object && write.resource.memory().has_digest_in(attribute);
     if has_nested_objects
+        || has_hidden_entries
         || is_in_object && may_replace_object
         || shares_property_with_computed(write.resource.declaration, attribute)
     {

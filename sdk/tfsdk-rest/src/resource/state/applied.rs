@@ -69,7 +69,7 @@ pub(crate) fn recall_applied(
     // Plans return these arguments to their default if they are removed, as `ttl` in the table above. They go
     // by a mark for each argument in the memory, and not by the outline.
     let resets_on_removal =
-        |attribute: &Attribute| is_optional_computed(attribute) && attribute.is_reset();
+        |attribute: &Attribute| is_optional_computed(attribute) && attribute.is_removable();
     if object.has(resets_on_removal) {
         mark_configured(
             attributes,

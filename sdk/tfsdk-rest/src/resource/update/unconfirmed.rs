@@ -84,7 +84,7 @@ pub(super) fn unconfirmed(resource: &RestResource, decision: &Decision) -> Vec<U
 fn is_cleared_on_removal(attribute: &Attribute) -> bool {
     // Terraform keeps the last value of an optional and computed argument, unless its removal is declared to reset it.
     let keeps_last_value =
-        attribute.presence == Presence::OptionalComputed && !attribute.is_reset();
+        attribute.presence == Presence::OptionalComputed && !attribute.is_removable();
     attribute.is_argument()
         && !keeps_last_value
         && !attribute.write_only

@@ -58,7 +58,7 @@ pub(super) async fn verify(
             "The update was accepted, but removed values may remain. The state keeps them, so plan and apply again.",
         ));
     }
-    check::warn_of_uncarried(resource, exchange, decision, &mut response.diagnostics);
+    check::check_carried(resource, exchange, decision, Some(&mut response.state))?;
     // Fails if the wait after a repair has failed.
     exchange.ledger().check_waits()?;
     renewed_secrets::check_not_renewed(resource.declaration, &problems.renewed_secrets)

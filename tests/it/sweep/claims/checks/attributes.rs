@@ -45,9 +45,29 @@ pub(super) const ATTRIBUTE: &[Meaning] = &[
     ),
     ("unsetting it keeps the current value", is_kept),
     (
-        "unsetting it keeps the current value, as it is sensitive (%)",
-        is_kept,
+        "unsetting it clears it, and one that was never set stays",
+        |claim| {
+            each(removals(claim), |step| {
+                let [before, after] = stored(claim, step);
+                after.is_empty() || after != before
+            })
+        },
     ),
+    ("taken for the object's version", |claim| {
+        each(unset_steps(claim), |step| {
+            let in_state = at(&step.states[0], &claim.row.subject);
+            first_sent(claim, step)
+                .iter()
+                .all(|sent| in_state.contains(sent))
+        })
+    }),
+    ("may be true by default", |claim| {
+        each(removals(claim), |step| {
+            let is_nullable = first_sent(claim, step).contains(&&Json::Null);
+            let mut sent = step.writes().flat_map(|write| in_body(claim, write));
+            !is_nullable || sent.all(|value| *value != false)
+        })
+    }),
     ("unsetting it leaves the value on the server", is_kept),
     ("unsetting it sends null", |claim| {
         removal_sends(claim, Json::is_null)

@@ -4,6 +4,7 @@
 //! An element is declared with its parent's operations, so drift, import and identity need no special case.
 
 mod collection;
+mod parent_attributes;
 mod secrets;
 
 use crate::diagnostic::{Code, Diagnostic, Sink};
@@ -55,7 +56,14 @@ pub fn lower(
     let scope = settings.correct(&parent.shapes, scope, None);
     let mut tree = AttributeTree::lower(context.api, &parent.shapes, scope, name, sink);
     tree.prune_resource(name, Some(entry), sink)?;
-    secrets::inherit(subject, &parent, &element.key.value, &mut tree.attributes);
+    let of_parent = parent_attributes::Lowered::of(subject, &parent);
+    secrets::inherit(
+        subject,
+        &parent,
+        &of_parent,
+        &element.key.value,
+        &mut tree.attributes,
+    );
     max_depth::report(&tree.scope, &tree.attributes, name, Some(entry), sink);
     let mut resource = parent.bind(subject, element, tree.attributes, sink)?;
     settings.apply(&mut resource.attributes, sink);
@@ -69,7 +77,10 @@ pub fn lower(
                 .to_owned(),
             false => description::clean(&parent.element.description),
         };
-    resource.element = Some(parent.location);
+    resource.element = Some(Element {
+        moved: of_parent.moved(context.api, &parent),
+        ..parent.location
+    });
     Ok(resource)
 }
 
@@ -159,6 +170,7 @@ impl<'a> Parent<'a> {
             location: Element {
                 parent,
                 at: pointer,
+                moved: Vec::new(),
             },
             element: returned,
             entries,

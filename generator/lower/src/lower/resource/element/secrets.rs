@@ -1,25 +1,23 @@
 //! Hides in an `element` what its parent hides in the list or map that holds it.
 
+use super::parent_attributes::Lowered;
 use super::{Parent, collection};
-use crate::diagnostic::Sink;
 use crate::infer::{self, json_pointer};
-use crate::lower::attribute::tree::AttributeTree;
 use crate::lower::context::Subject;
-use crate::lower::field::per_body::Shapes;
-use crate::lower::resource;
 use crate::model::{Attribute, AttributeMap, Kind};
 
 /// Marks the element's `attributes`. Its own entry is applied afterwards, and may show them again.
 pub fn inherit(
     subject: Subject<'_>,
     parent: &Parent<'_>,
+    of_parent: &Lowered,
     key: &str,
     attributes: &mut AttributeMap,
 ) {
     let steps = json_pointer::steps(&parent.location.at);
-    let holder =
-        in_resource(subject, parent, &steps).or_else(|| in_document(subject, parent, &steps));
-    let Some(holder) = holder else { return };
+    let Some(holder) = of_parent.versions().find_map(|all| holder(all, &steps)) else {
+        return;
+    };
     if holder.sensitive {
         let (element, entries) = (&*parent.element, &parent.entries);
         let is_key_secret = collection::has_bare_keys(subject.context.api, (element, entries));
@@ -30,36 +28,6 @@ pub fn inherit(
     } else if let Some(members) = holder.kind.object() {
         hide_like(members, attributes);
     }
-}
-
-/// The collection in the parent's resource, with what the mapping says there.
-fn in_resource(subject: Subject<'_>, parent: &Parent<'_>, steps: &[String]) -> Option<Attribute> {
-    let context = subject.context;
-    let relatives = context
-        .relatives
-        .of(context.api, subject.proposal, &parent.read.path);
-    relatives.into_iter().find_map(|proposal| {
-        let entry = context.mapping.resources.get(&proposal.name);
-        if proposal.read != subject.proposal.read || entry.is_some_and(|one| one.element.is_some())
-        {
-            return None;
-        }
-        let owner = subject.with_proposal(proposal).with_entry(entry);
-        let lowered = resource::try_lower(owner, None).outcome.ok()?;
-        holder(&lowered.attributes, steps).cloned()
-    })
-}
-
-/// The collection as the parent would have it, if that is no resource or ignores it.
-fn in_document(subject: Subject<'_>, parent: &Parent<'_>, steps: &[String]) -> Option<Attribute> {
-    let context = subject.context;
-    let shapes: &Shapes = &parent.whole;
-    let scope = context.scope(vec![shapes.read.as_ref()?.position.clone()], "", None);
-    let name = &subject.proposal.name;
-    let mut attributes =
-        AttributeTree::lower(context.api, shapes, scope, name, &mut Sink::default()).attributes;
-    resource::secrets::mark_owned(subject, parent.write, &[], &mut attributes);
-    holder(&attributes, steps).cloned()
 }
 
 /// The attribute at these properties, or a sensitive one on the way.

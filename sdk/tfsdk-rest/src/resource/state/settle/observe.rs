@@ -41,7 +41,8 @@ pub(super) fn observe(written: Written<'_>, mut stored: Value, leniency: Lenienc
     // a list element or an object that the plan removes must not come back.
     for earlier in [written.known, prior] {
         let earlier = members::list::without_removed_members(declaration, plan, earlier);
-        let earlier = removal::without_removed(attributes, &resource.memory(), plan, &earlier);
+        let earlier =
+            removal::without_removed(attributes, &resource.memory(), [prior, plan], &earlier);
         keep_secrets(attributes, &earlier, &mut stored);
     }
     // In a collection that is shared with others, only the planned and the prior elements are Terraform's. A prior one

@@ -1,4 +1,4 @@
-//! Recognises the changes that need no request, so that `uncarried` does not warn of them.
+//! Recognises the changes that need no request, so that `uncarried` does not report them.
 //!
 //! | Change | Why it is exempt | Function |
 //! | --- | --- | --- |

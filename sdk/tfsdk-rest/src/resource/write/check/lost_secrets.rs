@@ -12,10 +12,10 @@ use crate::resource::RestResource;
 use crate::resource::concurrency::shared_object;
 use crate::resource::members::adoption;
 use crate::resource::preserve::{repeat, unmanaged};
-use crate::resource::write::{DESCEND, Write};
+use crate::resource::write::{DESCEND, Write, is_unreadable};
 use crate::value::secrets::may_be_secret;
 use crate::value::{is_empty, places, plain_text, pointer};
-use crate::wire::request::losses::{Cause, Loss, Origin, Replacement, is_unread_text};
+use crate::wire::request::losses::{Cause, Loss, Origin, Replacement};
 use crate::wire::request::{
     Content, Decision, Effect, Payload, Phase, Request, View, address, carries_nested, is_sendable,
     kind,
@@ -321,7 +321,7 @@ fn reason(loss: &Loss) -> String {
     let problem = match loss.cause {
         Cause::Masked => "the API does not show the secret's real value".to_owned(),
         Cause::Unread => "no read shows whether that has the secret".to_owned(),
-        Cause::Unimported => "the import could not read the value".to_owned(),
+        Cause::Unimported => "no read shows the value that the object may have".to_owned(),
         Cause::Digest => "the API shows a value that may be only a digest of the secret".to_owned(),
         Cause::Unversioned(version) => {
             format!("the write-only value is sent only when `{version}` changes")
@@ -340,7 +340,10 @@ fn way_on(loss: &Loss) -> String {
             "Change `{version}` in the same apply. That sends the configured value, or removes the secret if there is none."
         ),
         Cause::SetApart => format!("Change `{}` in the same apply, or make this change outside Terraform.", loss.address),
-        Cause::Unimported => format!("Configure `{}` with the value that the object has, or with \"\" if it has none.", loss.address),
+        Cause::Unimported if !loss.is_foreign => {
+            format!("Configure `{}` with the value that the object has or should have. That may be an empty one.", loss.address)
+        }
+        Cause::Unimported => "Make this change outside Terraform, or manage that element too.".to_owned(),
         _ if loss.is_foreign => {
             "Make this change outside Terraform. If the secret is in an element, you can instead manage that with its secret.".to_owned()
         }
@@ -361,7 +364,7 @@ pub(crate) fn note_unset(write: Write<'_>) {
         let is_sent = replaced.iter().any(|one| one.name == chain[0].name)
             && carries_nested(operation, chain, step.phase);
         let is_erased = view == View::Whole || view == View::Top && chain.len() > 1;
-        if is_sent && (is_tracked(attribute) || is_unread_text(attribute)) {
+        if is_sent && (is_tracked(attribute) || is_unreadable(chain)) {
             let has_value = !is_empty(step.wanted) && !step.wanted.is_unknown();
             if has_value && step.effect(attribute) != Effect::Remove {
                 set.insert(address(chain));

@@ -1,4 +1,4 @@
-//! Checks the requests of a write before they are sent. It warns of a change that none can carry, and stops one that would do
+//! Checks the requests of a write before they are sent. It stops a change that none can carry, and one that would do
 //! harm. The plan and the apply share these checks.
 //!
 //! | Question | Module | Example |
@@ -6,24 +6,27 @@
 //! | Does some request carry each change? | `uncarried` | `region` changes, and no update has it |
 //! | Which changes need no request? | `exempt` | `force` is only a parameter of the delete |
 //! | May a request erase a secret? | `lost_secrets` | A `PUT` lacks the `password` that an import could not read |
-//! | Can the plan know that? | `planned_secrets` | The object has a mask for `api_key` |
+//! | Does it erase an imported one that was never configured? | `imported_secrets` | Generated configuration has null for `headers` |
+//! | Can the plan know of a loss? | `planned_secrets` | The object has a mask for `api_key` |
 //! | Does it have the required values that no read returns? | `required_members` | An import has left `feeder.recipe` null |
 //! | Would it undo someone's change? | `overwrites` | A list has got an element since the plan |
 
 mod exempt;
+mod imported_secrets;
 mod lost_secrets;
 mod overwrites;
 mod planned_secrets;
 mod required_members;
 mod uncarried;
 
+pub(crate) use imported_secrets::check_imported_secrets;
 pub(crate) use lost_secrets::{
     History, check_object, check_rewritten, dropped_secrets, note_created, note_unset, require_none,
 };
 pub(crate) use overwrites::{changed_outside, check_added_values, check_changes_of_others};
 pub(crate) use planned_secrets::check_planned_secrets;
 pub(crate) use required_members::check_required_members;
-pub(crate) use uncarried::{can_update, check_updatable_at_all, warn_of_fixed, warn_of_uncarried};
+pub(crate) use uncarried::{can_update, check_carried, check_updatable, warn_of_fixed};
 
 use super::{FollowUp, Write, follow_ups, in_body};
 use crate::convergence::expect_new_secrets;

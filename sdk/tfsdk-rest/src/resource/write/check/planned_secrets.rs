@@ -8,7 +8,7 @@
 //! apply:         PUT [{"name": "ann", "password": "s3"}, {"name": "eve"}]    eve may lose her password
 //! ```
 
-use super::lost_secrets::{check_object, is_tracked};
+use super::lost_secrets::{History, check_object, is_tracked};
 use crate::convergence::ignored::Ignored;
 use crate::declaration::{Attribute, Kind, OnDestroy, Operation};
 use crate::failure::{Failure, Stop};
@@ -23,7 +23,7 @@ use crate::resource::write::{self, DESCEND, SKIP_MEMBERS, Write, current, elemen
 use crate::resource::{RestResource, delete, identity, import};
 use crate::value::secrets::mask;
 use crate::value::{embedded, is_empty, pointer, untyped};
-use crate::wire::request::losses::{is_set_apart, is_unread_text};
+use crate::wire::request::losses::{Origin, is_set_apart};
 use crate::wire::request::{Content, Decision, View};
 use tfsdk::Value;
 use tfsdk::resource::{ModifyPlanRequest, ModifyPlanResponse};
@@ -177,7 +177,7 @@ fn may_lack_secret(write: Write<'_>) -> bool {
     if View::of(operation) == View::Whole && object.has(is_set_apart) {
         return true;
     }
-    let is_imported = resource.private.get().was_imported();
+    let is_set_up_by_others = History::of(write).origin != Origin::Terraform;
     let shared = shared_collections::shared_in(resource.declaration, operation, decision);
     let mut may_lack = shared
         .iter()
@@ -204,7 +204,7 @@ fn may_lack_secret(write: Write<'_>) -> bool {
             let is_replaced = View::of(operation) == View::Whole || chain.len() > 1 || is_beside;
             let is_unset = is_empty(step.wanted) || step.wanted.is_unknown();
             let texts = embedded::strings(&untyped::json(step.prior).unwrap_or_default());
-            let is_unimported = is_imported && is_unread_text(attribute);
+            let is_unimported = is_set_up_by_others && write::is_unreadable(chain);
             may_lack |= is_replaced
                 && is_unset
                 && (is_tracked(attribute) || attribute.kind.has(is_tracked) || is_unimported);

@@ -2,9 +2,9 @@
 //!
 //! | When | Looks at | Example | Result |
 //! | --- | --- | --- | --- |
-//! | In the plan | The declared operations | No update has `region` | A warning |
-//! | Before an update | The same, if the resource has no update at all | Reads return `region` | An error |
-//! | After a write | The ledger | An expression has dropped `password` | A warning |
+//! | In the plan | The declared operations | No update has `region` | A warning, since an error would prevent `-replace` |
+//! | Before an update | The same, if no read would show it, or the resource has no update at all | No update has `password` | An error |
+//! | After a write | The ledger | An expression has dropped `password` | An error, and the state keeps the prior value |
 //!
 //! After a write, `state::settle` checks the values that reads show. So only the unreadable ones are checked here.
 //! `exempt` has the changes that need no request at all.
@@ -15,14 +15,14 @@ use super::exempt::{changes_only_state, is_for_the_api};
 use crate::declaration::{Attribute, Kind, Method, Operation, When};
 use crate::exchange::Exchange;
 use crate::exchange::ledger::Ledger;
-use crate::failure::Failure;
+use crate::failure::{Failure, Warning};
 use crate::resource::write::follow_ups::follow_ups;
 use crate::resource::write::{self, DESCEND, SKIP_MEMBERS, is_unreadable};
 use crate::resource::{RestResource, switches};
-use crate::value::member;
 use crate::value::secrets::may_be_secret;
+use crate::value::{at, member, put};
 use crate::wire::request::{Decision, Phase, address, misses_change};
-use tfsdk::{AttributePath, Diagnostics};
+use tfsdk::{AttributePath, Diagnostics, Value};
 
 /// An attribute after those that contain it, such as `[login, password]`.
 type Chain = Vec<&'static Attribute>;
@@ -38,43 +38,88 @@ pub(super) fn warn_of_fixed_changes(
     }
 }
 
-/// Fails before any request if a readable value changes, and the resource has no update.
-pub(crate) fn check_updatable_at_all(
-    resource: &RestResource,
-    decision: &Decision,
-) -> Result<(), Failure> {
-    if resource.declaration.binding.update.is_some() {
-        return Ok(());
-    }
-    // An unreadable value gets only the warning in the plan.
-    let is_tolerated = |chain: &[&Attribute]| is_unreadable(chain) || can_update(resource, chain);
+/// Fails before any request if no operation can send a change. If the resource has an update, that is tried for a
+/// readable value, since the server may derive it from another.
+pub(crate) fn check_updatable(resource: &RestResource, decision: &Decision) -> Result<(), Failure> {
+    let has_update = resource.declaration.binding.update.is_some();
+    let is_tolerated =
+        |chain: &[&Attribute]| can_update(resource, chain) || has_update && !is_unreadable(chain);
     let fixed = uncarried_changes(resource, decision, is_tolerated);
     if fixed.is_empty() {
         return Ok(());
     }
-    let names = Vec::from_iter(fixed.iter().map(|chain| address(chain))).join("` and `");
+    let names = names_of(&fixed);
+    let cause = if has_update {
+        "No update of this object can send the value"
+    } else {
+        "The API cannot update objects of this resource type"
+    };
     Err(Failure::new(format!(
-        "The API cannot update objects of this resource type, so `{names}` cannot be changed in place. \
-         Replace the object with `terraform apply -replace`."
+        "{cause}, so `{names}` cannot be changed in place. Restore the value, add it to `ignore_changes`, or replace \
+         the object with `terraform apply -replace`."
     )))
 }
 
-/// After a write, warns of outdated secrets, and of each unreadable change that no accepted request has carried.
-pub(crate) fn warn_of_uncarried(
+/// After a write, fails for each unreadable change that no accepted request has carried, and gives the state of an update
+/// its prior value. Also fails if a secret in the state is outdated.
+pub(crate) fn check_carried(
     resource: &RestResource,
     exchange: &Exchange<'_>,
     decision: &Decision,
-    diagnostics: &mut Diagnostics,
-) {
+    updated_state: Option<&mut Value>,
+) -> Result<(), Failure> {
+    let unsent = unsent_changes(resource, exchange, decision);
+    let Some(first) = unsent.first() else {
+        return check_current_secrets(exchange);
+    };
+    if let Some(state) = updated_state {
+        restore_prior(resource, &unsent, decision.content().prior, state);
+    }
+    let names = names_of(&unsent);
+    let is_removed = member(decision.wanted(), first[0].name).is_null();
+    Err(if is_removed {
+        Failure::new(format!(
+            "`{names}` was not removed from the API, because no request can clear it. The state keeps it."
+        ))
+        .or_advise("Restore the value, or remove it outside Terraform and add it to `ignore_changes`.")
+        .for_maintainer("if the API clears it for null or an empty value, state that with `clear` in the mapping.")
+    } else {
+        Failure::new(format!(
+            "`{names}` was not sent to the API: no request had it, and no read shows it."
+        ))
+        .or_advise("Set it outside Terraform and add it to `ignore_changes`, or report this to the provider's maintainer.")
+    })
+}
+
+fn restore_prior(resource: &RestResource, unsent: &[Chain], prior: &Value, state: &mut Value) {
+    for chain in unsent {
+        let secret = address(chain);
+        let versions = resource.declaration.binding.versions.iter();
+        let versions = versions.filter(|(own, _)| *own == secret);
+        for name in versions.map(|(_, version)| *version).chain([chain[0].name]) {
+            put(state, name, at(prior, name).clone());
+        }
+    }
+}
+
+fn names_of(chains: &[Chain]) -> String {
+    let addresses: Vec<_> = chains.iter().map(|chain| address(chain)).collect();
+    addresses.join("` and `")
+}
+
+fn unsent_changes(
+    resource: &RestResource,
+    exchange: &Exchange<'_>,
+    decision: &Decision,
+) -> Vec<Chain> {
     let declaration = resource.declaration;
-    warn_of_outdated_secrets(exchange, diagnostics);
     let is_hidden_argument = |attribute: &Attribute| {
         attribute.is_argument() && (attribute.sensitive || is_unreadable(&[attribute]))
     };
     let reads_show_every_argument = declaration.binding.read.is_some()
         && !Kind::Object(declaration.attributes).has(is_hidden_argument);
     if reads_show_every_argument {
-        return;
+        return Vec::new();
     }
     let ledger = exchange.ledger().clone();
     let is_accounted_for = |chain: &[&Attribute]| {
@@ -85,25 +130,7 @@ pub(crate) fn warn_of_uncarried(
                 .accepted()
                 .any(|entry| write::had(declaration, entry, chain))
     };
-    for chain in uncarried_changes(resource, decision, is_accounted_for) {
-        warn_of_unsent(&chain, decision, diagnostics);
-    }
-}
-
-fn warn_of_unsent(chain: &[&Attribute], decision: &Decision, diagnostics: &mut Diagnostics) {
-    let is_removed = member(decision.wanted(), chain[0].name).is_null();
-    let (problem, detail) = match is_removed {
-        true => (
-            "was not removed from the API",
-            "The state no longer has it, but no request can clear it. Remove it outside Terraform.",
-        ),
-        false => (
-            "was not sent to the API",
-            "The state has the planned value, but no request had it, and no read shows it. Set it outside \
-             Terraform, or report this to the provider's maintainer.",
-        ),
-    };
-    warn(chain, problem, detail, diagnostics);
+    uncarried_changes(resource, decision, is_accounted_for)
 }
 
 /// Whether the read after the write would reveal that the value was not sent.
@@ -191,31 +218,27 @@ fn uncarried_changes(
     uncarried
 }
 
-/// Warns of the generated secrets that a follow-up may have renewed without returning their new values.
-fn warn_of_outdated_secrets(exchange: &Exchange<'_>, diagnostics: &mut Diagnostics) {
+/// Fails if a follow-up has renewed a generated secret without returning its new value.
+fn check_current_secrets(exchange: &Exchange<'_>) -> Result<(), Failure> {
     let outdated = exchange.ledger().take_outdated_secrets();
-    for secret in outdated {
-        let detail = format!(
-            "The response to a follow-up request has a mask for `{secret}` that does not fit the value in the \
-             state. If the request has renewed it, get the new value from the API."
-        );
-        diagnostics.warning(
-            format!("A secret in the state may be outdated: `{secret}`"),
-            detail,
-        );
+    let names: Vec<_> = outdated.into_iter().collect();
+    if names.is_empty() {
+        return Ok(());
     }
+    let failure = Failure::new(format!(
+        "The response to a follow-up request has a mask for `{}` that does not fit the value in the state, which may \
+         be outdated.",
+        names.join("`, `")
+    ));
+    Err(failure.or_advise("If the request has renewed the secret, get the new value from the API."))
 }
 
 pub(crate) fn warn_of_fixed(chain: &[&Attribute], diagnostics: &mut Diagnostics) {
-    let detail = "No update of this object can send it, so its new value only changes the state. Restore the value, or \
-                  replace the object with `terraform apply -replace`.";
-    warn(chain, "cannot be updated", detail, diagnostics);
-}
-
-fn warn(chain: &[&Attribute], problem: &str, detail: &str, diagnostics: &mut Diagnostics) {
-    diagnostics.attribute_warning(
-        AttributePath::root().attribute(chain[0].name),
-        format!("A value {problem}"),
-        format!("`{}` {problem}. {detail}", address(chain)),
+    let detail = format!(
+        "`{}` cannot be updated. No update of this object can send it. Restore the value, add it to `ignore_changes`, \
+         or replace the object with `terraform apply -replace`.",
+        address(chain)
     );
+    let path = AttributePath::root().attribute(chain[0].name);
+    Warning::StateOnly.report_at(path, "A value cannot be updated", detail, diagnostics);
 }

@@ -201,6 +201,7 @@ async fn write_element(
 /// The `edited` parent without the `omitted` properties. A merge patch also gets null for each removed key.
 fn body_of(write: Write<'_>, parent: &Parent, edited: &Json, omitted: &BTreeSet<String>) -> Json {
     let mut body = edited.clone();
+    parent.collection.place_moved_values(&mut body);
     if is_merge_patch(write.operation) {
         entries::mark_removed(&mut body, &parent.without_masks);
     }

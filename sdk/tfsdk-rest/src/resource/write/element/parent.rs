@@ -7,14 +7,14 @@
 //! without_masks  {"users": [{"name": "ann"}]}
 //! ```
 
-use crate::declaration::{Element, Kind, Operation};
+use crate::declaration::{Element, Kind, Operation, dynamic};
 use crate::exchange::{Accepted, Exchange, Reply};
 use crate::failure::Failure;
 use crate::resource::concurrency::shared_object;
 use crate::resource::lookup::find;
 use crate::resource::preserve::{masks, read_first};
 use crate::resource::write::Write;
-use crate::value::{decode_quietly, entries, pointer};
+use crate::value::{decode_quietly, entries, pointer, projection};
 use crate::wire::response::{parent_omits_collection, parse_quietly, unwrap};
 use tfsdk::Value;
 use tfsdk::value::json::Json;
@@ -138,6 +138,19 @@ impl Collection {
             Some(Json::Array(elements)) => elements.iter().collect(),
             Some(Json::Object(entries)) => entries.values().collect(),
             _ => Vec::new(),
+        }
+    }
+
+    /// Gives `parent`, as it was read, the values that a request takes elsewhere: `policy_id` for `policy: {id}`.
+    pub(super) fn place_moved_values(self, parent: &mut Json) {
+        let read = parent.clone();
+        for pointers in self.element.moved {
+            let attribute = dynamic("").read_and_sent_at(pointers);
+            if let Some(value) = projection::read(&attribute, &read).filter(|json| !json.is_null())
+            {
+                let value = projection::written(&attribute, value.into_owned());
+                parent.insert(&pointer::in_request(&attribute), value);
+            }
         }
     }
 

@@ -3,9 +3,12 @@
 use super::super::decision::is_sendable;
 use super::super::{Phase, encode};
 use super::{Finder, Kept, Reason, is_another, is_follow_up, is_subset};
-use crate::declaration::{Attribute, Kind, Presence, Validator};
+use crate::declaration::{Attribute, Kind, Plan, Presence, Validator};
+
 use crate::value::secrets::may_be_secret;
-use crate::value::{elements, is_empty_for, is_zero_for, member, pair, pointer, put};
+use crate::value::{
+    elements, enum_members, is_empty, is_empty_for, is_zero_for, member, pair, pointer, put,
+};
 use tfsdk::Value;
 use tfsdk::value::json::Json;
 use tfsdk_conventions::id;
@@ -22,7 +25,7 @@ impl Finder {
         let (phase, is_create) = (self.phase, self.phase == Phase::Create);
         let sendable = attributes.iter().filter(|one| {
             one.is_argument()
-                && (one.returned || one.is_kept_by_mask())
+                && (one.returned || one.is_kept_by_mask() || may_be_read(one))
                 && !one.inline
                 && is_sendable(one, phase)
                 && !conflicts_with_others(one)
@@ -38,9 +41,16 @@ impl Finder {
                 true => may_be_empty || !is_empty_for(attribute, stored),
                 false => !is_zero_for(attribute, stored),
             };
+            let has_value = if attribute.returned || attribute.is_kept_by_mask() {
+                has_value
+            } else {
+                is_read_anyway(attribute, stored)
+            };
             // Other resources may change a collection that the plan leaves open, even during this apply.
-            let is_open =
-                planned.is_unknown() && (prior.is_null() || attribute.kind.element().is_some());
+            let is_open = planned.is_unknown()
+                && (prior.is_null()
+                    || attribute.kind.element().is_some()
+                    || is_volatile(attribute));
             if let (Kind::Object(members), Value::Object(_), true) =
                 (attribute.kind, &planned, is_create)
             {
@@ -67,11 +77,13 @@ impl Finder {
             (_, [_, _, Value::Null]) => {}
             (Kind::Object(members), [Value::Object(_), prior, _]) => {
                 let is_open = is_open || prior.is_null() || is_follow_up(attribute, self.phase);
-                members
-                    .iter()
-                    .for_each(|one| self.member(one, at, values, is_open));
+                let is_same = !is_another(members, [values[0], prior]);
+                for inner in *members {
+                    self.member(inner, at, values, is_open || is_same && is_volatile(inner));
+                }
             }
             (Kind::Map(element), [Value::Map(planned), ..]) => {
+                self.hidden_entries(element, at, values);
                 for key in planned.keys() {
                     let at = format!("{at}/{}", pointer::escape(key));
                     let values = values.map(|map| member(map, key));
@@ -120,10 +132,39 @@ impl Finder {
         let lacks_mask =
             one.is_kept_by_mask() && values[1].is_null() && (plan.is_null() || plan.is_unknown());
         let is_left_open = is_open && is_sent && plan.is_unknown();
-        if (is_left_open || lacks_mask) && !one.inline && !stored.is_null() {
+        // `unconfigured` has found those at the top level.
+        let is_only_read = at.rfind('/') > Some(0)
+            && plan.is_null()
+            && values[1].is_null()
+            && is_sendable(one, self.phase)
+            && !conflicts_with_others(one)
+            && is_read_anyway(one, stored)
+            && !self.found.iter().any(|kept| kept.pointer == at);
+        let has_parts = !one.kind.members().is_empty() || matches!(one.kind, Kind::Map(_));
+        if (is_left_open || lacks_mask || is_only_read) && !one.inline && !stored.is_null() {
             self.add_stored(one, at, stored);
-        } else if one.is_argument() && (has_subset || !one.kind.members().is_empty()) {
+        } else if one.is_argument() && (has_subset || has_parts) {
             self.nested(one, &one.kind, &at, values, is_open);
+        }
+    }
+
+    /// Finds the entries of a map that the server has added, and that the state hides. The private state has only a
+    /// digest of one that may be a secret, so only the read has its value.
+    fn hidden_entries(&mut self, element: &Kind, at: &str, values: [&Value; 3]) {
+        let [Some(planned), Some(prior), Some(stored)] = values.map(Value::as_map) else {
+            return;
+        };
+        for (key, value) in stored {
+            let is_hidden = !planned.contains_key(key) && !prior.contains_key(key);
+            if is_hidden
+                && !is_empty(value)
+                && let Ok(json) = encode::json(element, value, self.phase)
+            {
+                let place = format!("{at}/{}", pointer::escape(key));
+                if !self.found.iter().any(|kept| kept.pointer == place) {
+                    self.add(place, json);
+                }
+            }
         }
     }
 
@@ -165,6 +206,35 @@ impl Finder {
             }
         }
     }
+}
+
+/// Whether every update plans the unconfigured argument as unknown. The server may derive it again if a request omits it,
+/// but may as well erase it. A secret is left for the server to renew.
+fn is_volatile(attribute: &Attribute) -> bool {
+    attribute.plan == Plan::ChangesOnUpdate && attribute.is_argument() && !may_be_secret(attribute)
+}
+
+/// Whether a response may have the value as requests take it, although its schema lacks it.
+fn may_be_read(attribute: &Attribute) -> bool {
+    let is_plain = !matches!(
+        attribute.kind.element().unwrap_or(&attribute.kind),
+        Kind::Json | Kind::Dynamic
+    );
+    attribute.presence == Presence::Optional
+        && !attribute.returned
+        && !attribute.is_never_read()
+        && !may_be_secret(attribute)
+        && is_plain
+        && attribute.kind.members().is_empty()
+}
+
+/// Whether a response has such a value, and a request can send it back.
+fn is_read_anyway(attribute: &Attribute, stored: &Value) -> bool {
+    let allowed = enum_members(attribute);
+    may_be_read(attribute)
+        && !is_empty(stored)
+        && !elements(stored).iter().any(Value::is_null)
+        && (allowed.is_empty() || stored.as_str().is_none_or(|text| allowed.contains(&text)))
 }
 
 fn conflicts_with_others(attribute: &Attribute) -> bool {

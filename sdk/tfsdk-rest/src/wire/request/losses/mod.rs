@@ -14,7 +14,7 @@
 mod omitted;
 mod raw;
 
-pub(crate) use omitted::{is_set_apart, is_unread_text};
+pub(crate) use omitted::is_set_apart;
 
 use super::kept::{Key, is_another, is_replaced_variant};
 use super::{Content, Decision, View, address, is_of_another_variant};
@@ -88,7 +88,7 @@ pub(crate) struct Loss {
 pub(crate) enum Cause {
     Masked,
     Unread,
-    /// It is no secret, but an import could not read it.
+    /// It is no secret, but others may have set it, and no read returns it.
     Unimported,
     Digest,
     /// It is write-only, and this version attribute does not change.

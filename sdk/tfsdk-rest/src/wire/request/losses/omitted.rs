@@ -1,4 +1,5 @@
-//! Judges an attribute that a body lacks, although it replaces the object around it: may the object have a secret there?
+//! Judges an attribute that a body lacks, although it replaces the object around it: may the object have a value there?
+//! One rule covers secrets and the other arguments that no read returns, of any type.
 //!
 //! | Evidence | Example | The object |
 //! | --- | --- | --- |
@@ -7,13 +8,14 @@
 //! | Another element shows its secret | `[{"key": "s3"}, {}]` | Has none |
 //! | None, and Terraform has created the object | | Has none |
 //! | None, and it was imported | | May have it |
+//! | None, and it always exists | | May have it if no read returns it, or this one has null for other properties |
 //! | None, and it is someone else's element | | May have it if requests require it, or reads hide such secrets |
 
 use super::{Cause, Origin, Replacement, Search, Versions, looks_masked, raw};
 use crate::declaration::{Attribute, Kind, Presence};
 use crate::value::secrets::{mask, may_be_secret};
 use crate::value::withheld::{is_unavailable, is_withheld};
-use crate::value::{at, decode_quietly, enum_members, is_empty, is_zero, member, places, pointer};
+use crate::value::{at, decode_quietly, is_empty, is_zero, member, places, pointer};
 use crate::wire::request::address;
 use tfsdk::Value;
 use tfsdk::value::json::Json;
@@ -28,7 +30,7 @@ impl Search<'_> {
         value: Versions,
         object: Versions,
     ) {
-        let is_unimported = value.origin == Origin::Imported && is_unread_text(attribute);
+        let is_unimported = self.may_have_unread_value(attribute, chain, value, object);
         let is_secret = may_be_secret(attribute) || attribute.is_kept_unread() || is_unimported;
         let is_real = |own: &Value| {
             let is_mask = is_secret && own.as_str().is_some_and(mask::is_stand_in);
@@ -58,6 +60,42 @@ impl Search<'_> {
             Some(cause) => cause,
         };
         self.add(chain, &[], cause, value.origin);
+    }
+
+    /// Whether others may have set an argument that is no secret, and that no read shows.
+    fn may_have_unread_value(
+        &self,
+        attribute: &Attribute,
+        chain: &[&Attribute],
+        value: Versions,
+        object: Versions,
+    ) -> bool {
+        let content = self.write.decision.content();
+        let is_set_up_by_others = match value.origin {
+            Origin::Terraform => false,
+            Origin::Imported => true,
+            // Users can configure nothing in the parent of an `element`.
+            Origin::Existing => !content.plan.is_null(),
+            // Other elements are likely to have what the configured ones have.
+            Origin::Foreign => {
+                let own = places::values(chain, content.config);
+                attribute.presence == Presence::Required || !own.into_iter().all(is_empty)
+            }
+        };
+        let shown = object.read.pointer(&pointer::of_attribute(attribute));
+        let is_shown_empty = !attribute.is_never_read()
+            && shown.is_some_and(|json| is_empty(&decode_quietly(&Kind::Dynamic, json)));
+        is_set_up_by_others
+            && chain.iter().any(|outer| !outer.returned)
+            && !is_shown_empty
+            && !self.has_rival(attribute, chain, object)
+    }
+
+    /// Whether the object gets a value that conflicts with `attribute`, so that users could not configure that.
+    fn has_rival(&self, attribute: &Attribute, chain: &[&Attribute], object: Versions) -> bool {
+        let mut siblings = siblings(chain, self.write).iter();
+        siblings
+            .any(|other| attribute.excludes(other) && !member(object.wanted, other.name).is_null())
     }
 
     /// Why the object may have the omitted secret; `None` if it has none, or is meant to lose it.
@@ -125,11 +163,14 @@ impl Search<'_> {
         if is_null && !is_never_read || raw::shows(value.siblings, attribute) {
             return false;
         }
+        let is_left_out = is_left_out(attribute, object.read);
         match value.origin {
             Origin::Terraform => false,
             Origin::Imported => true,
             // Nobody has set up an object that has only empty values.
-            Origin::Existing => is_never_read && has_arguments(chain, self.write, object.read),
+            Origin::Existing => {
+                (is_never_read || is_left_out) && has_arguments(chain, self.write, object.read)
+            }
             // If no element shows a secret that Terraform has, reads hide it, whatever the document says.
             Origin::Foreign => {
                 let objects = [self.write.decision.content().config, self.write.prior];
@@ -137,10 +178,18 @@ impl Search<'_> {
                     .into_iter()
                     .flat_map(|object| places::values(chain, object));
                 let is_hidden = is_never_read || attribute.may_be_withheld() || !own.all(is_empty);
-                is_hidden || attribute.presence == Presence::Required
+                is_hidden || is_left_out || attribute.presence == Presence::Required
             }
         }
     }
+}
+
+/// Whether the object `read` lacks the property of `attribute`, although it has null for others that are unset.
+fn is_left_out(attribute: &Attribute, read: &Json) -> bool {
+    let place = pointer::of_attribute(attribute);
+    let around = place.rsplit_once('/').map_or("", |(around, _)| around);
+    let properties = read.pointer(around).and_then(Json::as_object);
+    read.pointer(&place).is_none() && properties.is_some_and(|all| all.values().any(Json::is_null))
 }
 
 /// The attributes of the object that has the last one of `chain`.
@@ -157,12 +206,6 @@ fn has_arguments(chain: &[&Attribute], write: Replacement<'_>, read: &Json) -> b
     let stored = decode_quietly(&Kind::Object(members), read);
     let mut arguments = members.iter().filter(|one| one.is_argument());
     arguments.any(|one| !is_zero(member(&stored, one.name)))
-}
-
-/// Whether it is a string that an import cannot read, and for which users can configure `""` if the object has none.
-pub(crate) fn is_unread_text(attribute: &Attribute) -> bool {
-    let is_free = attribute.validators.is_empty() && enum_members(attribute).is_empty();
-    matches!(attribute.kind, Kind::String) && !attribute.returned && is_free
 }
 
 /// Whether a follow-up sets this secret, although the document says that the update takes it too.

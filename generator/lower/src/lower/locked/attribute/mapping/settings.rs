@@ -38,6 +38,7 @@ pub fn with_mapped_settings(
     }
     retained.conversions.clone_from(&inferred.conversions);
     retained.handling.kept_by = inferred.handling.kept_by;
+    retained.handling.never_read = inferred.handling.never_read;
     retained.deprecated.clone_from(&inferred.deprecated);
     Some(retained)
 }
