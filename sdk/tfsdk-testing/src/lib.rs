@@ -38,13 +38,20 @@ use serde_json::{Value as Json, json};
 
 /// A configured value that is known only after apply.
 pub fn unknown() -> Json {
-    json!({ value::UNKNOWN: false })
+    unknown_with(&value::Refinement::default())
 }
 
-/// A configured value that is known only after apply, but certainly not null: what a reference
-/// to an attribute of another resource usually is.
+/// A configured value that is known only after apply, but certainly not null, such as the result of a template.
 pub fn unknown_not_null() -> Json {
-    json!({ value::UNKNOWN: true })
+    unknown_with(&value::Refinement {
+        not_null: true,
+        ..Default::default()
+    })
+}
+
+/// A configured value that is known only after apply, and satisfies `refinement`.
+pub fn unknown_with(refinement: &value::Refinement) -> Json {
+    json!({ value::UNKNOWN: refinement.to_json() })
 }
 
 /// A configured number with more digits than a JSON number of this library can hold.

@@ -45,6 +45,7 @@ fn find<'v>(root: &'v Value, path: &wire::AttributePath) -> Option<&'v Value> {
             other => other,
         };
         match (&step.selector, value) {
+            (_, Value::Unknown(_)) => Some(value),
             (Some(Selector::AttributeName(name)), Value::Object(members)) => members.get(name),
             (Some(Selector::ElementKeyString(key)), Value::Map(members)) => members.get(key),
             (Some(Selector::ElementKeyInt(index)), Value::List(elements)) => {

@@ -134,7 +134,9 @@ fn attribute_valid(
         return;
     }
     let kept_prior = !prior.is_null() && !config.is_null() && planned.same(prior);
-    if kept_prior || (attribute.computed && config.is_null()) {
+    // Inside an unknown object, the configuration of a read-only attribute is unknown too.
+    let is_unset = config.is_null() || (config.is_unknown() && !attribute.optional);
+    if kept_prior || (attribute.computed && is_unset) {
         return;
     }
     if config.is_null() {

@@ -25,6 +25,9 @@ pub fn write_only_null(block: &Block, value: &Value, found: &mut Vec<Violation>)
 }
 
 fn in_block(block: &Block, value: &Value, path: &str, found: &mut Vec<Violation>) {
+    if value.is_unknown() {
+        return;
+    }
     in_attributes(&block.attributes, value, path, found);
     for (name, nested) in &block.blocks {
         let inner = value.member(name);
@@ -55,7 +58,10 @@ fn in_attributes(
             let detail = "has a value, which must not be stored";
             found.push(Violation::new(Rule::WriteOnlyNull, &path, detail));
         }
-        if let Kind::Nested(nested) = &attribute.kind {
+        // Terraform skips an unknown attribute, but does look into an unknown element.
+        if let Kind::Nested(nested) = &attribute.kind
+            && !inner.is_unknown()
+        {
             for (step, element) in nested.objects(inner) {
                 in_attributes(&nested.attributes, element, &format!("{path}{step}"), found);
             }

@@ -108,6 +108,9 @@ fn read_attribute(attribute: &Attribute, json: &Json) -> Result<Value, String> {
         if let Some(marked) = crate::value::marked(json) {
             return marked;
         }
+        if json.is_null() {
+            return Ok(Value::Null);
+        }
         let members = json.as_object().ok_or(": an object is required")?;
         // Terraform converts to the type, which drops what the type does not have.
         let read = read_attributes(&nested.attributes, members);

@@ -1,6 +1,6 @@
 //! Converts a test's JSON config to typed values, and values to the JSON of a state file.
 
-use super::{Type, Value, normalized};
+use super::{Refinement, Type, Value, normalized};
 use bigdecimal::BigDecimal;
 use serde_json::Value as Json;
 use std::collections::BTreeMap;
@@ -81,13 +81,7 @@ pub(crate) fn marked(json: &Json) -> Option<Result<Value, String>> {
     let members = json.as_object().filter(|members| members.len() == 1)?;
     let (name, content) = members.iter().next()?;
     match name.as_str() {
-        UNKNOWN => {
-            let refinement = super::Refinement {
-                not_null: content == &Json::Bool(true),
-                ..Default::default()
-            };
-            Some(Ok(Value::Unknown(refinement)))
-        }
+        UNKNOWN => Some(Ok(Value::Unknown(Refinement::from_json(content)))),
         NUMBER => Some(decimal(content.as_str().unwrap_or_default())),
         _ => None,
     }

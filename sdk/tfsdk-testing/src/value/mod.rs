@@ -20,6 +20,7 @@ use bigdecimal::BigDecimal;
 use std::collections::BTreeMap;
 use std::fmt;
 use std::str::FromStr;
+use std::sync::LazyLock;
 use unicode_normalization::UnicodeNormalization as _;
 
 /// A value; its type comes from the schema.
@@ -144,9 +145,12 @@ impl Value {
         self == other || self.map_unknowns(&plain) == other.map_unknowns(&plain)
     }
 
-    /// The member `name` of an object or map; null when there is none.
+    /// The member `name` of an object or map; null when there is none. That of an unknown value is unknown, without
+    /// refinements.
     pub fn member(&self, name: &str) -> &Value {
+        static UNKNOWN_MEMBER: LazyLock<Value> = LazyLock::new(Value::unknown);
         match self {
+            Self::Unknown(_) => &UNKNOWN_MEMBER,
             Self::Object(map) | Self::Map(map) => map.get(name).unwrap_or(&Self::Null),
             Self::Dynamic(inner) => inner.1.member(name),
             _ => &Self::Null,

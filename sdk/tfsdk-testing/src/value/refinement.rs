@@ -2,6 +2,7 @@
 
 use super::Value;
 use bigdecimal::BigDecimal;
+use serde_json::{Value as Json, json};
 use std::fmt;
 
 /// What is known of an unknown value.
@@ -37,9 +38,38 @@ impl Refinement {
                         .as_ref()
                         .is_none_or(|(b, included)| number < b || (*included && number == b))
             }
+            // Its unknown elements may turn out equal.
+            Value::Set(v) if !value.is_wholly_known() => {
+                (1..=v.len()).any(|length| self.admits_length(length))
+            }
             Value::List(v) | Value::Set(v) => self.admits_length(v.len()),
             Value::Map(map) => self.admits_length(map.len()),
             _ => true,
+        }
+    }
+
+    /// The content of an unknown value's marker in a configuration.
+    pub(crate) fn to_json(&self) -> Json {
+        let bound = |(number, included): &(BigDecimal, bool)| json!([number.to_string(), included]);
+        json!({
+            "not_null": self.not_null,
+            "prefix": self.prefix,
+            "lower_bound": self.lower_bound.as_ref().map(bound),
+            "upper_bound": self.upper_bound.as_ref().map(bound),
+            "min_length": self.min_length,
+            "max_length": self.max_length,
+        })
+    }
+
+    pub(super) fn from_json(json: &Json) -> Self {
+        let bound = |bound: &Json| Some((bound[0].as_str()?.parse().ok()?, bound[1] == true));
+        Self {
+            not_null: json["not_null"] == true,
+            prefix: json["prefix"].as_str().map(str::to_owned),
+            lower_bound: bound(&json["lower_bound"]),
+            upper_bound: bound(&json["upper_bound"]),
+            min_length: json["min_length"].as_u64(),
+            max_length: json["max_length"].as_u64(),
         }
     }
 
