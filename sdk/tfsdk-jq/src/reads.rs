@@ -9,6 +9,7 @@
 use crate::VARIABLES;
 use jaq_core::load::lex::StrPart;
 use jaq_core::load::parse::{BinaryOp, Term};
+use jaq_core::ops::Cmp;
 use jaq_core::path::{Part, Path};
 
 /// Paths of member names, in the order of the expression. An empty path stands for the whole value.
@@ -18,6 +19,10 @@ pub struct Reads {
     pub plan: Vec<Vec<String>>,
     prior: Vec<Vec<String>>,
     current: Vec<Vec<String>>,
+    /// The positions in `input` of the paths that are only compared with null, as in `.file == null`.
+    pub input_null_tests: Vec<usize>,
+    /// The same for `plan`.
+    pub plan_null_tests: Vec<usize>,
 }
 
 /// What `.` is in a term.
@@ -97,6 +102,14 @@ impl Reads {
                     self.term(value.as_ref().unwrap_or(&Term::Id), dot);
                 }
             }
+            Term::BinOp(left, BinaryOp::Cmp(Cmp::Eq | Cmp::Ne), right)
+                if is_path_of_members(left) && matches!(**right, Term::Call("null", _)) =>
+            {
+                let (inputs, plans) = (self.input.len(), self.plan.len());
+                self.term(left, dot);
+                self.input_null_tests.extend(inputs..self.input.len());
+                self.plan_null_tests.extend(plans..self.plan.len());
+            }
             Term::BinOp(left, operator, right) => {
                 self.term(left, dot);
                 match operator {
@@ -165,6 +178,15 @@ impl Reads {
             }
         }
     }
+}
+
+/// Whether `term` is such as `.disk.size` or `$plan.most`.
+fn is_path_of_members(term: &Term<&str>) -> bool {
+    let Term::Path(head, path) = term else {
+        return false;
+    };
+    matches!(**head, Term::Id | Term::Var("$plan"))
+        && path.0.iter().all(|(part, _)| member_name(part).is_some())
 }
 
 fn member_name(part: &Part<Term<&str>>) -> Option<String> {

@@ -1,7 +1,8 @@
 //! Checks a configuration against the rules between its arguments, such as `.least <= .most`.
 //!
-//! A rule waits while a value that it reads is unknown. Terraform validates again when that is known, before the apply
-//! sends anything. An error has only the mapping's message, and no value.
+//! A rule waits while a value that it reads is unknown, unless it only compares that with null, and Terraform knows that it
+//! is not. Terraform validates again before the create or update, but after the delete of a replacement. An error has only
+//! the mapping's message, and no value.
 //!
 //! An omitted argument has its default, the provider's or the document's. If it has none, and a rule is undecided for
 //! that reason, the plan judges again with the value that it shows, such as one that the server has chosen earlier.
@@ -201,7 +202,6 @@ fn add_elements<'v>(
 /// One outcome for each of `inputs`, which share one `$plan`.
 #[cfg(feature = "jq")]
 fn judge(constraint: &Constraint, inputs: &[&Value], arguments: &Value) -> Vec<Outcome> {
-    use super::expression::json;
     use tfsdk_jq::{Program, Verdict};
 
     let failed = |why: &str| {
@@ -215,17 +215,8 @@ fn judge(constraint: &Constraint, inputs: &[&Value], arguments: &Value) -> Vec<O
         Ok(program) => program,
         Err(mistake) => return vec![failed(&mistake.message); inputs.len()],
     };
-    let is_known = |value: &Value, paths: &[Vec<String>]| {
-        paths.iter().all(|path| {
-            let end = path.iter().fold(value, |value, name| match value {
-                Value::Object(_) | Value::Map(_) => member(value, name),
-                other => other,
-            });
-            end.is_wholly_known()
-        })
-    };
     let reads = program.reads();
-    if inputs.is_empty() || !is_known(arguments, &reads.plan) {
+    if inputs.is_empty() || !is_known(arguments, &reads.plan, &reads.plan_null_tests) {
         return vec![Outcome::Allowed; inputs.len()];
     }
     let plan = if reads.plan.is_empty() {
@@ -233,12 +224,10 @@ fn judge(constraint: &Constraint, inputs: &[&Value], arguments: &Value) -> Vec<O
     } else {
         arguments
     };
-    let is_ready = |input: &Value| is_known(input, &reads.input);
+    let is_ready = |input: &Value| is_known(input, &reads.input, &reads.input_null_tests);
     let ready = inputs.iter().filter(|input| is_ready(input));
-    let texts = ready.map(|input| json(input).to_string()).collect();
-    let mut verdicts = program
-        .judge_each(texts, json(plan).to_string())
-        .into_iter();
+    let texts = ready.map(|input| json_text(input)).collect();
+    let mut verdicts = program.judge_each(texts, json_text(plan)).into_iter();
     let outcomes = inputs.iter().map(|input| {
         let verdict = if is_ready(input) {
             verdicts.next()
@@ -254,6 +243,36 @@ fn judge(constraint: &Constraint, inputs: &[&Value], arguments: &Value) -> Vec<O
         }
     });
     outcomes.collect()
+}
+
+/// Whether `value` is known at all `paths`. At those among the `null_tests`, it need only be known not to be null.
+#[cfg(feature = "jq")]
+fn is_known(value: &Value, paths: &[Vec<String>], null_tests: &[usize]) -> bool {
+    paths.iter().enumerate().all(|(position, path)| {
+        let end = path.iter().try_fold(value, |value, name| match value {
+            Value::Object(_) | Value::Map(_) => Ok(member(value, name)),
+            parent => Err(parent),
+        });
+        match end {
+            Ok(end) if null_tests.contains(&position) => end.known_equal(&Value::Null).is_some(),
+            Ok(end) | Err(end) => end.is_wholly_known(),
+        }
+    })
+}
+
+/// `value` with `true` for each unknown value, which must not equal null.
+#[cfg(feature = "jq")]
+fn json_text(value: &Value) -> String {
+    use super::expression::json;
+
+    if value.is_wholly_known() {
+        return json(value).to_string();
+    }
+    let filled = value.clone().transform(&mut |_, part| match part {
+        Value::Unknown(_) => Value::Bool(true),
+        known => known,
+    });
+    json(&filled).to_string()
 }
 
 #[cfg(not(feature = "jq"))]

@@ -59,8 +59,13 @@ pub(crate) struct Configured {
     pub(crate) set: Vec<AttributePath>,
     /// The paths of those that are null or absent, for messages.
     pub(crate) unset: Vec<String>,
-    /// Attributes that are unknown, and so may be set or null.
+    /// Attributes that are unknown, and may be set or null.
     pub(crate) undecided: Vec<AttributePath>,
+}
+
+/// Whether `value` is unknown, and may turn out null.
+pub(crate) fn is_undecided(value: &Value) -> bool {
+    matches!(value.undynamic(), Value::Unknown(refinement) if !refinement.not_null)
 }
 
 impl Validation<'_> {
@@ -77,7 +82,9 @@ impl Validation<'_> {
                 if found.path == *self.path {
                     continue;
                 }
-                if found.value.is_unknown() {
+                // The search ends early at an unknown parent, whose refinements do not apply to its members.
+                let is_parent = found.path.steps().len() < expression.steps().len();
+                if is_parent || is_undecided(found.value) {
                     configured.undecided.push(found.path);
                 } else if found.value.is_null() {
                     configured.unset.push(found.path.to_string());
@@ -93,7 +100,7 @@ impl Validation<'_> {
     pub(crate) fn configured_with_own(&self, expressions: &[PathExpression]) -> Configured {
         let mut all = Configured::default();
         if !self.path.is_root() {
-            if self.value.is_unknown() {
+            if is_undecided(self.value) {
                 all.undecided.push(self.path.clone());
             } else if self.value.is_null() {
                 all.unset.push(self.path.to_string());

@@ -1,9 +1,10 @@
 //! Validators of which attributes must or must not be set together.
 //!
 //! On a whole schema, each applies to the attributes that its expressions match; on an attribute, to that attribute as
-//! well. An unknown value may turn out null, so it counts as neither set nor missing.
+//! well. An unknown value counts as neither set nor missing, unless Terraform knows that it is not null.
 
 use super::names;
+use crate::schema::validator::is_undecided;
 use crate::schema::{Validation, Validator};
 use crate::{AttributePath, Diagnostics, PathExpression};
 
@@ -51,7 +52,7 @@ impl Validator for ConflictsWith {
     fn validate_within(&self, validation: &Validation<'_>, diagnostics: &mut Diagnostics) {
         let mut set = validation.configured(&self.0).set;
         if !validation.path.is_root() {
-            if validation.value.is_null() || validation.value.is_unknown() || set.is_empty() {
+            if validation.value.is_null() || is_undecided(validation.value) || set.is_empty() {
                 return;
             }
             set.insert(0, validation.path.clone());
@@ -87,7 +88,7 @@ impl Validator for AlsoRequires {
     }
 
     fn validate_within(&self, validation: &Validation<'_>, diagnostics: &mut Diagnostics) {
-        if validation.value.is_null() || validation.value.is_unknown() {
+        if validation.value.is_null() || is_undecided(validation.value) {
             return;
         }
         let missing = validation.configured(&self.0).unset;

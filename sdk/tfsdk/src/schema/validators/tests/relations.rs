@@ -41,6 +41,21 @@ fn run(
     diagnostics
 }
 
+#[test]
+fn an_unknown_value_that_is_not_null_counts_as_set() {
+    let (late, null) = (Value::unknown_not_null, || Value::Null);
+    let conflict = ConflictsWith::new(["b"]);
+    assert!(found(&conflict, [late(), late(), null()]).has_errors());
+    assert!(found(&conflict, [late(), Value::unknown(), null()]).is_empty());
+    assert!(found(&ExactlyOneOf::new(["b"]), [given(), late(), null()]).has_errors());
+    assert!(found(&AlsoRequires::new(["b"]), [late(), null(), null()]).has_errors());
+    let member = ConflictsWith::new([PathExpression::root().attribute("b").attribute("inner")]);
+    assert!(
+        found(&member, [given(), late(), null()]).is_empty(),
+        "an object may lack its member"
+    );
+}
+
 /// Cases of `a`, `b`, `c` as one letter each: given, null, unknown; and whether that is refused.
 fn assert_cases(check: impl Fn([Value; 3]) -> Diagnostics, allowed: &[&str], refused: &[&str]) {
     for (cases, wanted) in [(allowed, false), (refused, true)] {
