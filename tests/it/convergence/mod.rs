@@ -62,6 +62,7 @@ mod twins;
 mod unconfirmed;
 mod unconverted;
 mod unknown_collections;
+mod unknown_elements;
 mod unoffered;
 mod unplanned;
 mod unreadable;

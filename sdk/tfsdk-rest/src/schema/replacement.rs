@@ -109,7 +109,7 @@ pub(crate) fn may_be_change(
     };
     match change {
         Change::Set => prior.is_null() && !planned.is_null(),
-        Change::Unset => !prior.is_null() && (planned.is_null() || planned.is_unknown()),
+        Change::Unset => !prior.is_null() && planned.known_equal(&Value::Null) != Some(false),
         Change::Between(from, to) => {
             among(from, prior)
                 && (planned.is_unknown() || among(to, planned) && !same(prior, planned))
@@ -155,6 +155,12 @@ mod tests {
             (size, Value::Null, one(10), &[Set]),
             (size, one(9), Value::Null, &[Unset]),
             (size, one(9), Value::unknown(), &[Shrinks, Grows, Unset, UP]),
+            (
+                size,
+                one(9),
+                Value::unknown_not_null(),
+                &[Shrinks, Grows, UP],
+            ),
             (size, Value::Null, Value::unknown(), &[Set]),
             (sizes, many(&[1, 2]), many(&[2, 1]), &[]),
             (sizes, many(&[1]), many(&[2, 1]), &[Grows]),

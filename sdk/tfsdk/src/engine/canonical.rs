@@ -5,8 +5,8 @@
 
 use super::{rebuild, tree};
 use crate::Value;
-use crate::schema::Text;
 use crate::schema::members::{Member, Members};
+use crate::schema::{Attribute, Text};
 use crate::value::correlate::shape;
 
 /// Replaces each attribute's value with its canonical form, if it has one.
@@ -23,6 +23,14 @@ pub(super) fn has_equality(members: Members<'_>) -> bool {
             || member
                 .nested()
                 .is_some_and(|(_, inside)| has_equality(inside))
+    })
+}
+
+/// Whether `attribute` has semantic equality, by which two wholly known values are the same.
+pub(super) fn are_equal(attribute: &Attribute, prior: &Value, other: &Value) -> bool {
+    let is_comparable = |value: &Value| !value.is_null() && value.is_wholly_known();
+    attribute.equality.as_ref().is_some_and(|equality| {
+        is_comparable(prior) && is_comparable(other) && equality.equal(prior, other)
     })
 }
 
@@ -73,6 +81,12 @@ pub(super) fn key(members: Members<'_>, keys: &[Text], value: &Value) -> Option<
         certain.then(|| (name.to_string(), canonical_value(member, value.clone())))
     });
     Some(Value::Object(given.collect::<Option<_>>()?))
+}
+
+/// Whether a key attribute of the element is not yet known.
+pub(super) fn has_unknown_key(keys: &[Text], element: &Value) -> bool {
+    keys.iter()
+        .any(|name| !tree::member(element, name).is_wholly_known())
 }
 
 fn canonical_value(member: Member<'_>, value: Value) -> Value {

@@ -5,7 +5,7 @@ use super::faults::{Faults, Shown, shown};
 use super::trail::Trail;
 use super::tree;
 use crate::schema::members::{Member, Members, Nesting};
-use crate::schema::{Attribute, Block};
+use crate::schema::{Attribute, Block, Presence};
 use crate::{Diagnostics, Value};
 
 /// Checks the plan of a create or an update against the config and the prior state.
@@ -75,7 +75,9 @@ impl Check<'_> {
             return;
         }
         let both_unknown = config.is_unknown() && planned.is_unknown();
-        if both_unknown || planned == config || (config.is_null() && attribute.is_computed()) {
+        let is_unset =
+            config.is_null() || (config.is_unknown() && attribute.presence == Presence::Computed);
+        if both_unknown || planned == config || (is_unset && attribute.is_computed()) {
             return;
         }
         let member = Member::Attribute(attribute);
@@ -143,17 +145,18 @@ impl Check<'_> {
         }
         match nesting {
             Nesting::Single | Nesting::Group => self.object(inside, trail, values, hidden),
-            Nesting::List => self.list(inside, trail, values, hidden),
-            Nesting::Map => self.map(inside, trail, values, hidden),
+            Nesting::List => self.list(member, trail, values, hidden),
+            Nesting::Map => self.map(member, trail, values, hidden),
             // Terraform trusts providers with the blocks of a set, even with their number.
             Nesting::Set if member.attribute().is_none() => {}
-            Nesting::Set => self.set(trail, config, planned),
+            // Elements of sets have no identity, so Terraform only counts them.
+            Nesting::Set => _ = self.same_count(trail, config, planned),
         }
     }
 
     fn list(
         &mut self,
-        inside: Members<'_>,
+        member: Member<'_>,
         trail: &Trail<'_>,
         [config, prior, planned]: [&Value; 3],
         hidden: Shown,
@@ -166,13 +169,13 @@ impl Check<'_> {
         for (position, (config, planned)) in configured.iter().zip(elements).enumerate() {
             let trail = Trail::Index(trail, position);
             let prior = prior.get(position).unwrap_or(&tree::NULL);
-            self.element(inside, &trail, [config, prior, planned], hidden);
+            self.element(member, &trail, [config, prior, planned], hidden);
         }
     }
 
     fn map(
         &mut self,
-        inside: Members<'_>,
+        member: Member<'_>,
         trail: &Trail<'_>,
         [config, prior, planned]: [&Value; 3],
         hidden: Shown,
@@ -199,36 +202,27 @@ impl Check<'_> {
             };
             let prior = tree::entries(prior).and_then(|prior| prior.get(key));
             let prior = prior.unwrap_or(&tree::NULL);
-            self.element(inside, &trail, [config, prior, planned], hidden);
+            self.element(member, &trail, [config, prior, planned], hidden);
         }
     }
 
     fn element(
         &mut self,
-        inside: Members<'_>,
+        member: Member<'_>,
         trail: &Trail<'_>,
         values: [&Value; 3],
         hidden: Shown,
     ) {
-        if values[2].is_unknown() {
+        let [_, _, planned] = values;
+        if planned.is_unknown() && member.attribute().is_none() {
             self.faults.at(
                 trail,
-                "an element may not be unknown as a whole; only attributes inside may be.",
+                "a block may not be unknown as a whole; only attributes inside may be.",
             );
-        } else if !values[2].is_null() {
-            self.object(inside, trail, values, hidden);
-        }
-    }
-
-    /// Elements of sets have no identity, so Terraform only counts them.
-    fn set(&mut self, trail: &Trail<'_>, config: &Value, planned: &Value) {
-        if self.same_count(trail, config, planned)
-            && tree::elements(planned).iter().any(Value::is_unknown)
+        } else if let Some((_, inside)) = member.nested()
+            && !planned.is_null()
         {
-            self.faults.at(
-                trail,
-                "an element may not be unknown as a whole; only attributes inside may be.",
-            );
+            self.object(inside, trail, values, hidden);
         }
     }
 

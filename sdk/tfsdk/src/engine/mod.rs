@@ -1,8 +1,11 @@
 //! Runs the provider developer's trait methods and enforces Terraform's rules on their responses. `proto6` decodes each
 //! RPC and calls the module of that operation (`plan`, `create`, `read`...); nothing here knows protobuf.
 //!
-//! `plan` runs `defaults`, `propose`, `replace`, the provider's `modify_plan`, then `merge`, `dependencies` and
-//! `refinements` if that changed the plan, and last `check_plan`.
+//! `plan` prepares the configuration with `unknown_elements`, `defaults` and `respell`. It runs `propose`, `replace`, the
+//! provider's `modify_plan`, then `merge`, `dependencies` and `refinements` if that changed the plan, and last `check_plan`.
+//!
+//! Terraform plans again during the apply, when all values are known. That *final plan* must keep every known value of the
+//! first, and must not turn an update into a replacement. So a plan promises only what holds whatever its unknown values become.
 //!
 //! A member is an attribute or a nested block. A fault is a response that breaks Terraform's rules.
 //!
@@ -11,7 +14,7 @@
 //! | Which type does an RPC name, and is the provider configured? | `registry`, `unknown_config` |
 //! | What happens after a panic or a timeout? | `guard`, `supervisor` |
 //! | Is a configuration valid? | `validate` |
-//! | What is planned? | `plan`, `defaults`, `propose`, `replace`, `merge`, `dependencies`, `refinements` |
+//! | What is planned? | `plan`, `unknown_elements`, `defaults`, `respell`, `propose`, `replace`, `merge`, `dependencies`, `refinements` |
 //! | How is an object created, read, updated and deleted? | `create`, `read`, `update`, `delete` |
 //! | How is an older or a foreign state adopted? | `upgrade`, `refit`, `move_state`, `import`, `generate_config` |
 //! | How do the other kinds of types run? | `read_data_source`, `ephemeral`, `list`, `act`, `call_function`, `state_stores`, `chunks` |
@@ -53,6 +56,7 @@ mod refinements;
 mod refit;
 pub(crate) mod registry;
 mod replace;
+mod respell;
 pub(crate) mod secret_keys;
 mod spelling;
 pub(crate) mod state_stores;
@@ -61,6 +65,7 @@ mod supervisor;
 mod trail;
 mod tree;
 mod unknown_config;
+mod unknown_elements;
 pub(crate) mod update;
 pub(crate) mod upgrade;
 pub(crate) mod validate;

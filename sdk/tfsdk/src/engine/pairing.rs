@@ -5,11 +5,11 @@
 //! equal. Each configured element becomes a template, in which the computed attributes that it omits match anything.
 //! The functions return, for each element, the index of its match.
 
-use super::{canonical, tree};
+use super::canonical;
 use crate::Value;
 use crate::schema::Text;
 use crate::schema::members::Members;
-use crate::value::correlate::Pairs;
+use crate::value::correlate::{Order, Pairs};
 use std::collections::HashMap;
 
 /// Matches the configured elements of a set to prior ones, as many as possible. If all matches are semantically equal,
@@ -25,7 +25,7 @@ pub(super) fn of_set(
     for (templates, candidates) in comparisons.all() {
         pairs.by_value(templates, candidates);
     }
-    comparisons.unpair_uncertain(members, config, &mut pairs);
+    comparisons.unpair_uncertain(members, keys, config, Order::Irrelevant, &mut pairs);
     pairs.into_found()
 }
 
@@ -56,7 +56,12 @@ pub(super) fn of_list(
         pairs.by_position(templates, candidates);
         pairs.by_value(templates, candidates);
     }
-    comparisons.unpair_uncertain(members, config, &mut pairs);
+    let order = if keys.is_empty() {
+        Order::BreaksTies
+    } else {
+        Order::Irrelevant
+    };
+    comparisons.unpair_uncertain(members, keys, config, order, &mut pairs);
     pairs.into_found()
 }
 
@@ -78,6 +83,15 @@ pub(super) fn or_by_position(
     let completed = pairs.iter().enumerate();
     let completed = completed.map(|(own, pair)| pair.or(is_free[own].then_some(own)));
     completed.collect()
+}
+
+/// The `prior` elements that are in none of the `pairs`.
+pub(super) fn unpaired<'a>(pairs: &[Option<usize>], prior: &'a [Value]) -> Vec<&'a Value> {
+    let mut free: Vec<_> = prior.iter().map(Some).collect();
+    for position in pairs.iter().flatten() {
+        free[*position] = None;
+    }
+    free.into_iter().flatten().collect()
 }
 
 /// Matches each element to the one of `others` with the same keys. Both lists are wholly known.
@@ -158,9 +172,18 @@ impl<'a> Comparisons<'a> {
 
     /// Unmatches a prior element if it may belong to a configured element that is not yet known, and its present match
     /// would take computed values from it. Otherwise those planned values would change during apply (plan rule 7).
-    fn unpair_uncertain(&self, members: Members<'_>, config: &[Value], pairs: &mut Pairs) {
+    ///
+    /// An unknown key is taken to differ from the others, so that adding an element leaves their ids in the plan.
+    fn unpair_uncertain(
+        &self,
+        members: Members<'_>,
+        keys: &[Text],
+        config: &[Value],
+        order: Order,
+        pairs: &mut Pairs,
+    ) {
         let not_known = |element: &Value| {
-            let open = tree::is_given(element) && !element.is_wholly_known();
+            let open = !element.is_wholly_known() && !canonical::has_unknown_key(keys, element);
             open.then(|| {
                 canonical::object(members, &canonical::with_omitted_unknown(members, element))
             })
@@ -175,7 +198,7 @@ impl<'a> Comparisons<'a> {
             .collect();
         let mut comparisons: Vec<_> = self.keys.iter().map(borrowed).collect();
         comparisons.extend(self.by_equality().last());
-        pairs.unpair_uncertain(&open, &choices, &comparisons);
+        pairs.unpair_uncertain(&open, &choices, order, &comparisons);
     }
 
     /// The comparisons by exact value and by semantic equality.

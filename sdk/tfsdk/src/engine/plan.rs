@@ -3,7 +3,7 @@
 
 use super::propose::{Marking, object as propose};
 use super::{Target, check_plan, defaults, dependencies, merge, refinements, replace, stored};
-use super::{deferral, guard, identity};
+use super::{deferral, guard, identity, respell, unknown_elements};
 use crate::deferral::Deferred;
 use crate::resource::{ModifyPlanRequest, ModifyPlanResponse};
 use crate::{AttributePath, Diagnostics, PrivateState, Step, Value};
@@ -48,12 +48,15 @@ pub(crate) async fn plan(target: Target<'_>, request: PlanRequest) -> PlanRespon
         _ => target,
     };
 
+    let expanded = unknown_elements::expand(members, &config);
+    let has_unknown_elements = expanded != config;
     // What the practitioner wrote and what a default supplies count alike from here on.
-    let wanted = defaults::fill(members, config.clone());
+    let wanted = defaults::fill(members, expanded.clone());
+    let wanted = respell::config(members, wanted, &prior);
 
     // The object changes if it does with all computed values left as they were.
     let unmarked = propose(members, &wanted, &prior, Marking::KeepPrior);
-    let changes = unmarked != prior;
+    let changes = unmarked != prior || has_unknown_elements;
     let marked = propose(members, &wanted, &prior, Marking::ByRule);
     let planned = if changes { &marked } else { &unmarked };
 
@@ -66,7 +69,7 @@ pub(crate) async fn plan(target: Target<'_>, request: PlanRequest) -> PlanRespon
 
     let mut result = modify(
         target,
-        [&config, &prior],
+        [&expanded, &prior],
         &earlier,
         ModifyPlanResponse {
             plan: planned.clone(),
@@ -86,7 +89,7 @@ pub(crate) async fn plan(target: Target<'_>, request: PlanRequest) -> PlanRespon
             result.planned = merge::marked(members, &wanted, [&result.planned, &unmarked, &marked]);
         }
         result.planned = dependencies::mark_after_modify(members, &wanted, &prior, result.planned);
-        result.planned = refinements::refine(members, &config, result.planned);
+        result.planned = refinements::refine(members, &expanded, result.planned);
         if !prior.is_null() {
             let more = replace::required(members, &wanted, &prior, &result.planned);
             result.requires_replace.extend(
@@ -94,6 +97,10 @@ pub(crate) async fn plan(target: Target<'_>, request: PlanRequest) -> PlanRespon
                     .filter(|path| !replace_paths.contains(path)),
             );
         }
+    }
+
+    if has_unknown_elements {
+        result.planned = unknown_elements::collapse(members, result.planned);
     }
 
     let mut faults = stored::check_type(&target, &result.planned);
@@ -170,17 +177,23 @@ async fn modify(
     }
 }
 
-/// Sorts and deduplicates the paths, cuts them before set elements, and drops those that exist in neither state.
-/// Terraform rejects the plan otherwise.
+/// Sorts and deduplicates the paths, cuts them before set elements and behind unknown values, and drops those that exist
+/// in neither state. Terraform rejects the plan otherwise.
 fn addressable(paths: Vec<AttributePath>, prior: &Value, planned: &Value) -> Vec<AttributePath> {
+    let cut = |path: &AttributePath| {
+        let mut start = AttributePath::root();
+        for step in path.steps() {
+            let is_unknown = planned.get(&start).is_some_and(Value::is_unknown);
+            if matches!(step, Step::Element(_)) || (is_unknown && prior.get(path).is_none()) {
+                break;
+            }
+            start = start.with(step.clone());
+        }
+        start
+    };
     let mut paths: Vec<_> = paths
         .iter()
-        .map(|path| {
-            path.steps()
-                .iter()
-                .take_while(|step| !matches!(step, Step::Element(_)))
-                .fold(AttributePath::root(), |path, step| path.with(step.clone()))
-        })
+        .map(cut)
         .filter(|path| prior.get(path).is_some() || planned.get(path).is_some())
         .collect();
     paths.sort();

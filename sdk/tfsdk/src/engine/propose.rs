@@ -2,7 +2,7 @@
 //! Configured values are copied; omitted computed values keep their prior value or become unknown.
 
 use super::dependencies::{self, Changed};
-use super::{pairing, refinements, tree};
+use super::{canonical, pairing, refinements, tree};
 use crate::Value;
 use crate::schema::members::{Member, Members, Nesting};
 use crate::schema::{Attribute, PlanRule};
@@ -100,8 +100,10 @@ impl Proposal<'_> {
             None => config.clone(),
         };
         match member {
-            Member::Attribute(attribute) if place != Place::Moved => {
-                prior_if_equal(attribute, planned, prior)
+            Member::Attribute(attribute)
+                if place != Place::Moved && canonical::are_equal(attribute, prior, &planned) =>
+            {
+                prior.clone()
             }
             _ => planned,
         }
@@ -214,21 +216,5 @@ impl Proposal<'_> {
             .and_then(|place| prior.get(place))
             .unwrap_or(&tree::NULL);
         self.object(inside, config, prior, place)
-    }
-}
-
-/// Returns the prior value if it is semantically equal to the planned one.
-fn prior_if_equal(attribute: &Attribute, planned: Value, prior: &Value) -> Value {
-    match &attribute.equality {
-        Some(equality)
-            if tree::is_given(prior)
-                && tree::is_given(&planned)
-                && planned.is_wholly_known()
-                && prior.is_wholly_known()
-                && equality.equal(prior, &planned) =>
-        {
-            prior.clone()
-        }
-        _ => planned,
     }
 }

@@ -38,24 +38,35 @@ fn map_nested<'s, F>(nesting: Nesting, inside: Members<'s>, value: Value, change
 where
     F: Fn(Member<'s>, Value) -> Value,
 {
+    objects(nesting, value, &|object| members(inside, object, change))
+}
+
+/// Applies `change` to the value of a single nested object, or to each element of a collection.
+pub(super) fn objects(nesting: Nesting, value: Value, change: &dyn Fn(Value) -> Value) -> Value {
     match (nesting, value) {
-        (Nesting::Single | Nesting::Group, value) => members(inside, value, change),
-        (_, Value::List(elements)) => Value::List(
-            elements
-                .into_iter()
-                .map(|element| members(inside, element, change))
-                .collect(),
-        ),
-        (_, Value::Set(elements)) => Value::set(
-            elements
-                .into_iter()
-                .map(|element| members(inside, element, change)),
-        ),
-        (_, Value::Map(entries)) => Value::map(
-            entries
-                .into_iter()
-                .map(|(key, element)| (key, members(inside, element, change))),
-        ),
+        (Nesting::Single | Nesting::Group, value) => change(value),
+        (_, Value::List(elements)) => Value::list(elements.into_iter().map(change)),
+        (_, Value::Set(elements)) => Value::set(elements.into_iter().map(change)),
+        (_, Value::Map(entries)) => {
+            let entries = entries.into_iter();
+            Value::map(entries.map(|(key, element)| (key, change(element))))
+        }
         (_, other) => other,
     }
+}
+
+/// Applies `change` to each member of one object, with its name.
+pub(super) fn each_member<'s>(
+    members: Members<'s>,
+    mut object: Value,
+    change: &dyn Fn(&str, Member<'s>, Value) -> Value,
+) -> Value {
+    if let Value::Object(values) = &mut object {
+        for (name, member) in members.iter() {
+            if let Some(value) = values.get_mut(name) {
+                *value = change(name, member, std::mem::take(value));
+            }
+        }
+    }
+    object
 }

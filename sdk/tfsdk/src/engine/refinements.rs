@@ -11,6 +11,12 @@ use crate::value::Refinement;
 /// The planned value for an unknown config value.
 pub(super) fn configured(attribute: Option<&Attribute>, config: &Value) -> Value {
     match config {
+        // If it turns out null, a default or a computed value takes its place.
+        Value::Unknown(known)
+            if !known.not_null && attribute.is_some_and(Attribute::is_computed) =>
+        {
+            Value::unknown()
+        }
         // Apply may keep a semantically equal prior value, so only `not_null` still holds.
         Value::Unknown(known) if attribute.is_some_and(|a| a.equality.is_some()) => {
             Value::from(Refinement {

@@ -6,9 +6,13 @@ use crate::schema::Attribute;
 use crate::schema::members::{Member, Members, Nesting};
 use crate::value::Refinement;
 use std::collections::BTreeMap;
+use std::sync::LazyLock;
 
 /// Returned by reference for a missing value.
 pub(super) static NULL: Value = Value::Null;
+
+/// An unknown value without refinements.
+pub(super) static UNKNOWN: LazyLock<Value> = LazyLock::new(Value::unknown);
 
 /// Whether the value is neither null nor unknown. It may contain unknown values.
 pub(super) fn is_given(value: &Value) -> bool {
@@ -27,11 +31,12 @@ pub(super) fn is_zero(value: &Value) -> bool {
     }
 }
 
-/// The member `name`; null where `value` is no object or lacks it, unknown where `value` is unknown.
+/// The member `name`; null where `value` is no object or lacks it, unknown where `value` is unknown. The
+/// refinements of an object do not apply to its members.
 pub(super) fn member<'a>(value: &'a Value, name: &str) -> &'a Value {
     match value {
         Value::Object(members) => members.get(name).unwrap_or(&NULL),
-        Value::Unknown(_) => value,
+        Value::Unknown(_) => &UNKNOWN,
         _ => &NULL,
     }
 }
@@ -48,6 +53,19 @@ pub(super) fn entries(value: &Value) -> Option<&BTreeMap<String, Value>> {
         Value::Map(entries) => Some(entries),
         _ => None,
     }
+}
+
+/// The entry `key` of a map; null if there is none.
+pub(super) fn entry<'a>(map: &'a Value, key: &str) -> &'a Value {
+    let entry = entries(map).and_then(|entries| entries.get(key));
+    entry.unwrap_or(&NULL)
+}
+
+/// The objects in the value of a nested attribute or block.
+pub(super) fn objects(value: &Value) -> impl Iterator<Item = &Value> {
+    let single = matches!(value, Value::Object(_)).then_some(value);
+    let entries = entries(value).into_iter().flat_map(BTreeMap::values);
+    single.into_iter().chain(elements(value)).chain(entries)
 }
 
 /// The unknown value for a computed attribute, with its refinements.

@@ -63,15 +63,17 @@ fn rare(value: impl Strategy<Value = Value> + 'static) -> impl Strategy<Value = 
 
 fn whole() -> impl Strategy<Value = Value> {
     let objects = || prop::collection::vec(object(), 0..3);
-    let map = prop::collection::btree_map("[xy]", object(), 0..3);
+    let element = || prop_oneof![6 => object(), 1 => Just(Value::unknown())];
+    let elements = || prop::collection::vec(element(), 0..3);
+    let map = prop::collection::btree_map("[xy]", element(), 0..3);
     let texts = prop::collection::vec(text(), 0..3);
     let attributes = (
         text(),
         rare(texts.prop_map(Value::set)),
         rare(object()),
-        rare(objects().prop_map(Value::list)),
+        rare(elements().prop_map(Value::list)),
         rare(map.prop_map(Value::Map)),
-        rare(objects().prop_map(Value::set)),
+        rare(elements().prop_map(Value::set)),
     );
     let blocks = (
         objects().prop_map(Value::list),

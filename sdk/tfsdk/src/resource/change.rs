@@ -12,7 +12,8 @@ use std::sync::atomic::{AtomicBool, Ordering};
 pub struct ModifyPlanRequest<'a> {
     /// The request context.
     pub context: &'a Context,
-    /// The configuration; null when the resource is to be destroyed.
+    /// The configuration; null when the resource is to be destroyed. An unknown element of a nested attribute is
+    /// an object whose arguments are unknown.
     pub config: &'a Value,
     /// The prior state; null when the resource is to be created.
     pub prior: &'a Value,

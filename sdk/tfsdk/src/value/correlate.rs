@@ -19,6 +19,7 @@ mod tests;
 
 use super::Value;
 use classes::fits;
+pub(crate) use reserved::Order;
 use reserved::Reserved;
 pub(crate) use template::shape;
 use template::{may_fit, project, unknowns};
@@ -65,10 +66,11 @@ impl Pairs {
         &mut self,
         open: &[Option<Value>],
         choices: &[Value],
+        order: Order,
         sides: &[(&[Option<Value>], &[Value])],
     ) {
         if let Some((_, candidates)) = sides.last() {
-            Reserved::new(open, choices, candidates).unpair(&mut self.found, sides);
+            Reserved::new(open, choices, order, candidates).unpair(&mut self.found, sides);
         }
     }
 

@@ -5,4 +5,5 @@ mod guide;
 mod library;
 mod model;
 mod terraform;
+mod unknowns;
 mod value;

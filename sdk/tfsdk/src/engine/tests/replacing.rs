@@ -236,3 +236,42 @@ fn a_default_may_be_made_when_it_is_needed() {
     assert!(run.replaced(config(), stored("made")).is_empty());
     assert_eq!(run.replaced(config(), stored("other")), ["zone"]);
 }
+
+#[test]
+fn unknown_values_beside_unchanged_create_only_ones_replace_nothing() {
+    let material = Attribute::string().requires_replace();
+    let members = [("label", Attribute::string()), ("material", material)];
+    let schema = schema([("shelves", Attribute::list_nested(members))]);
+    let kiln = |labels: [Value; 2]| {
+        let shelf = |label| object([("label", label), ("material", Value::from("clay"))]);
+        object([("shelves", Value::list(labels.map(shelf)))])
+    };
+    let run = Run::new(&schema, Toy::default());
+    for labels in [
+        [Value::unknown(), Value::unknown()],
+        ["c", "a"].map(Value::from),
+    ] {
+        assert!(
+            run.replaced(kiln(labels), kiln(["a", "b"].map(Value::from)))
+                .is_empty()
+        );
+    }
+}
+
+#[test]
+fn an_unknown_object_replaces_only_for_its_arguments() {
+    let replaced = |member: Attribute, prior: Value| {
+        let disk = Attribute::single_nested([("zone", member.requires_replace())]);
+        let schema = schema([("disk", disk)]);
+        let [config, prior] = [Value::unknown(), prior].map(|disk| object([("disk", disk)]));
+        Run::new(&schema, Toy::default()).replaced(config, prior)
+    };
+    assert_eq!(replaced(Attribute::string(), Value::Null), ["disk"]);
+    assert!(
+        replaced(
+            Attribute::string().computed(),
+            object([("zone", Value::from("a"))])
+        )
+        .is_empty()
+    );
+}

@@ -2,11 +2,19 @@
 //!
 //! Such an element may turn out to match a prior element (a candidate) that another configured element (a template) has
 //! matched. If that other one omits computed attributes that the unknown one sets, it would plan prior values that
-//! change during apply. So the candidate is reserved, and the pair is removed.
+//! change during apply. So the candidate is reserved, and the pair is removed. The same holds in a list if the other one
+//! has moved, since the unknown one may turn out to be its duplicate, and to have the better position.
 
 use super::classes::fits;
 use crate::Value;
 use std::collections::HashMap;
+
+/// Whether positions decide which of two equal templates gets a candidate.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Order {
+    BreaksTies,
+    Irrelevant,
+}
 
 /// Which candidates are reserved, and against which templates.
 pub(super) struct Reserved {
@@ -16,12 +24,14 @@ pub(super) struct Reserved {
     kinds: Vec<usize>,
     /// `yields[a][b]`: kind `a` omits something that `b` sets, so it must leave candidates to `b`.
     yields: Vec<Vec<bool>>,
+    order: Order,
 }
 
 impl Reserved {
     pub(super) fn new(
         templates: &[Option<Value>],
         choices: &[Value],
+        order: Order,
         candidates: &[Value],
     ) -> Self {
         let mut numbers: HashMap<&Value, usize> = HashMap::new();
@@ -52,10 +62,14 @@ impl Reserved {
             wanted,
             yields: yields.collect(),
             kinds,
+            order,
         }
     }
 
     fn may_keep(&self, template: usize, candidate: usize) -> bool {
+        if self.order == Order::BreaksTies && template != candidate {
+            return self.wanted[candidate].is_empty();
+        }
         let yields = &self.yields[self.kinds[template]];
         !self.wanted[candidate].iter().any(|other| yields[*other])
     }
