@@ -294,3 +294,33 @@ async fn an_update_keeps_ignored_entries_and_others_that_the_server_fills_in() {
         }
     }
 }
+
+#[tokio::test]
+async fn an_entry_that_appears_while_an_update_waits_for_a_retry_stays() {
+    for (schema, labels) in shapes() {
+        for update in ["put", "patch"] {
+            let document = document(update, json!({"labels": schema}));
+            let mut api = api(&document, MAPPING, move |store, line, body| {
+                if line.starts_with("GET") || store.count == 0 {
+                    return store.respond(line, body);
+                }
+                store.count -= 1;
+                store.widgets.get_mut("w1").unwrap()["labels"] = labels(&["scan/at=1", "team=a"]);
+                (429, json!({"message": "slow down"}))
+            })
+            .await;
+            ignore(&mut api).await;
+            api.converges(&json!({"name": "w", "labels": labels(&["team=a"])}))
+                .await;
+            api.store().count = 1;
+            api.converges(&json!({"name": "x", "labels": labels(&["team=b"])}))
+                .await;
+            let stored = sorted(api.first()["labels"].clone());
+            assert_eq!(
+                stored,
+                labels(&["scan/at=1", "team=b"]),
+                "{update} {schema}"
+            );
+        }
+    }
+}

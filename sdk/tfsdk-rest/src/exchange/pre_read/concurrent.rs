@@ -22,6 +22,8 @@ pub(crate) struct ConcurrentChanges {
     /// Whether the object after the writes has been compared with that before them.
     is_reported: bool,
     unconfigured: Option<Theirs>,
+    /// The object in the newest read before a write; null if there was none.
+    newest: Value,
     contested: BTreeSet<&'static str>,
     /// The values that [`Self::record_contested`] has found in them.
     values: BTreeMap<&'static str, Value>,
@@ -61,6 +63,14 @@ impl ConcurrentChanges {
 
     pub(crate) fn prior(&self) -> &Value {
         &self.prior
+    }
+
+    pub(crate) fn set_newest(&mut self, object: &Value) {
+        self.newest.clone_from(object);
+    }
+
+    pub(crate) fn newest(&self) -> &Value {
+        &self.newest
     }
 
     pub(crate) fn mark_adoption(&mut self) {

@@ -14,6 +14,7 @@ use crate::exchange::{Exchange, Retries, further_reads};
 use crate::failure::{Failure, Observation, Stop};
 use crate::resource::RestResource;
 use crate::resource::state::settle;
+use crate::resource::wrappers::default_values::IgnoredEntries;
 use crate::value::changes::value_changed;
 use crate::value::{changed, member, put, time};
 use crate::wire;
@@ -47,7 +48,10 @@ pub(crate) fn before_writes(resource: &RestResource, exchange: &Exchange<'_>) ->
         object,
         arguments: read,
     } = merged_reads(declaration, exchange, &prior);
-    let state = settle::refreshed(resource, &prior, object.clone());
+    let mut state = settle::refreshed(resource, &prior, object.clone());
+    if let Some([_, plan]) = exchange.concurrent_changes().planned() {
+        IgnoredEntries::of(resource, plan, &prior).copy(&prior, &mut state);
+    }
     let intact = readable_arguments(declaration).filter(|argument| {
         read.contains(argument.name) && has_same_content(argument, &state, &prior)
     });

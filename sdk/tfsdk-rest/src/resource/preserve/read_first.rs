@@ -18,6 +18,7 @@ use crate::declaration::{Attribute, Body, Kind};
 use crate::exchange::{Retries, further_reads};
 use crate::failure::{Failure, Stop};
 use crate::resource::state::settle;
+use crate::resource::wrappers::default_values::IgnoredEntries;
 use crate::resource::write::{Write, check};
 use crate::value::{member, put};
 use crate::wire::request::{Decision, Phase, View, kind};
@@ -141,6 +142,7 @@ fn is_list(attribute: &Attribute) -> bool {
 pub(crate) fn note_changes_of_others(write: Write<'_>, stored: &Value) {
     let (resource, exchange, decision) = (write.resource, write.exchange, write.decision);
     let (attributes, content) = (resource.declaration.attributes, decision.content());
+    exchange.concurrent_changes().set_newest(stored);
     // `None` if there is no prior state, or if an earlier read has been compared with it.
     let Some(prior) = exchange.concurrent_changes().take_unchecked_prior() else {
         return;
@@ -172,11 +174,19 @@ pub(crate) fn note_changes_of_others(write: Write<'_>, stored: &Value) {
     }
 }
 
-/// The decision of `write`, with the unconfigured values of others in place of the planned ones.
+/// The decision of `write`, with the unconfigured values and the ignored entries of others in place of the planned ones.
 pub(crate) fn keeping_changes_of_others(write: Write<'_>) -> Decision {
     let mut decision = write.decision.clone();
     if let Some(changes) = write.exchange.concurrent_changes().unconfigured() {
         decision.keep_theirs(changes);
+    }
+    let newest = write.exchange.concurrent_changes().newest().clone();
+    let content = write.decision.content();
+    let ignored = IgnoredEntries::of(write.resource, content.plan, content.prior).shown_by(&newest);
+    if !ignored.is_empty() {
+        for object in decision.sides_mut() {
+            ignored.copy(&newest, object);
+        }
     }
     decision
 }

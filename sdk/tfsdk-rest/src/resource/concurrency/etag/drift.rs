@@ -12,6 +12,7 @@ use crate::exchange::{Exchange, check_types};
 use crate::failure::Failure;
 use crate::resource::ownership::shared_collections;
 use crate::resource::state::settle;
+use crate::resource::wrappers::default_values::IgnoredEntries;
 use crate::resource::{RestResource, read};
 use crate::value::{at, changed};
 use crate::wire;
@@ -64,6 +65,8 @@ pub(crate) fn changed_by_others(
     content: Content<'_>,
     current: &Value,
 ) -> Vec<&'static str> {
+    let current = &mut current.clone();
+    IgnoredEntries::of(resource, content.plan, content.prior).copy(content.prior, current);
     let unlike_plan = drifted_arguments(resource, content.plan, current);
     let mut names = drifted_arguments(resource, content.prior, current);
     let identity = wire::identity(resource.declaration);

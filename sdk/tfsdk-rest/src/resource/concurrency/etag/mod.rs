@@ -65,6 +65,7 @@ pub(crate) async fn send_write(write: Write<'_>) -> Result<Reply, Failure> {
             }
         };
         write.exchange.adapt(Adaptation::NewVersion);
+        write.exchange.concurrent_changes().set_newest(&current);
         // The unmanaged properties that the body sends back are as old as the rejected version.
         if write.exchange.pre_read().is_current() && !is_delete(write) {
             write.exchange.pre_read().expire();

@@ -7,12 +7,16 @@
 //! server:  {team = "a", "scan/at" = "noon"}    state:   {team = "a"}
 //! plan:    {team = "b"}                        request: {team = "b", "scan/at" = "noon"}
 //! ```
+//!
+//! They may change again before the request is sent, as while it waits for a retry. [`IgnoredEntries`] keeps that from counting
+//! as a change outside Terraform, and puts the newest into the request.
 
 use super::split::Split;
 use crate::client::Client;
 use crate::declaration::Attribute;
 use crate::failure::Failure;
 use crate::private_state::Record;
+use crate::resource::RestResource;
 use crate::value::{elements, member, planned_at};
 use tfsdk::resource::{ReadRequest, ReadResponse, Resource, UpdateRequest};
 use tfsdk::value::json::Json;
@@ -69,7 +73,58 @@ pub(crate) fn differs_only_in_ignored(
     })
 }
 
+/// The collections of an update in which the provider ignores some entries.
+pub(crate) struct IgnoredEntries(Vec<Split>);
+
+impl IgnoredEntries {
+    /// Leaves out a collection that the update clears as a whole, or leaves to the server.
+    pub(crate) fn of(resource: &RestResource, plan: &Value, prior: &Value) -> Self {
+        let (declaration, client) = (resource.declaration, resource.client.as_deref());
+        let is_written = |split: &Split| {
+            let [plan, prior] = [plan, prior].map(|object| planned_at(object, split.address));
+            let has_entries = !split.entries.is_empty(plan) || !split.entries.is_empty(prior);
+            !split.ignored.is_empty() && !plan.is_unknown() && has_entries
+        };
+        let addresses = declaration.default_values.iter();
+        let splits = addresses.map(|address| Split::new(declaration.attributes, address, client));
+        Self(splits.filter(is_written).collect())
+    }
+
+    pub(crate) fn is_empty(&self) -> bool {
+        self.0.is_empty()
+    }
+
+    /// Replaces the ignored entries of `target` with those of `source`.
+    pub(crate) fn copy(&self, source: &Value, target: &mut Value) {
+        for split in &self.0 {
+            let [all, own] = [source, &*target].map(|object| planned_at(object, split.address));
+            let [wanted, present] = [all, own].map(|entries| split.ignored_among(entries));
+            if split.entries.are_same(&wanted, &present) {
+                continue;
+            }
+            let merged = split
+                .entries
+                .merged(&wanted, &split.without_ignored(own, all), all);
+            *target = split.declared_with(std::mem::take(target), merged);
+        }
+    }
+
+    /// Keeps the collections that `read` shows. A further read may have the others.
+    pub(crate) fn shown_by(mut self, read: &Value) -> Self {
+        self.0
+            .retain(|split| !planned_at(read, split.address).is_null());
+        self
+    }
+}
+
 impl Split {
+    fn ignored_among(&self, all: &Value) -> Value {
+        let (ignored, _) = self
+            .entries
+            .partition(all, |key| self.ignored.contains(key));
+        ignored
+    }
+
     /// `all` without the ignored entries. If no entry is left, it is as empty as `usual` is: `{}`, or else null.
     pub(super) fn without_ignored(&self, all: &Value, usual: &Value) -> Value {
         let (ignored, others) = self
@@ -125,9 +180,7 @@ impl Split {
         let current = self
             .read_entries(inner, read(), PrivateState::default())
             .await?;
-        let (ignored, _) = self
-            .entries
-            .partition(&current, |key| self.ignored.contains(key));
+        let ignored = self.ignored_among(&current);
         if ignored.is_null() {
             return Ok([config, plan, prior]);
         }

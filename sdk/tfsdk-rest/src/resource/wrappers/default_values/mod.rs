@@ -17,7 +17,7 @@ mod plan;
 mod split;
 
 pub(crate) use entries::Entries;
-pub(crate) use ignored::differs_only_in_ignored;
+pub(crate) use ignored::{IgnoredEntries, differs_only_in_ignored};
 pub(crate) use split::Split;
 
 use super::forward;
