@@ -3,7 +3,7 @@
 use crate::Value;
 use crate::log::Logger;
 use crate::timeouts::Limit;
-use std::sync::{Arc, OnceLock};
+use std::sync::{Arc, Mutex, OnceLock, PoisonError};
 use std::time::Duration;
 use tokio::time::Instant;
 use tokio_util::sync::CancellationToken;
@@ -22,6 +22,7 @@ pub struct Context {
     /// How long a stop is ignored, and when it was first noticed.
     grace: Option<Arc<(Duration, OnceLock<Instant>)>>,
     pub(crate) added_attributes: Vec<String>,
+    extensions: Arc<Mutex<tonic::Extensions>>,
 }
 
 static NO_META: Value = Value::Null;
@@ -47,6 +48,16 @@ impl Context {
     /// the RPC's name and request ID.
     pub fn logger(&self) -> &Logger {
         &self.logger
+    }
+
+    /// This RPC's value of the type `T`, such as a count of its requests. It starts as the default, and all copies
+    /// of the context share it.
+    pub fn extension<T: Default + Send + Sync + 'static>(&self) -> Arc<T> {
+        let mut extensions = self
+            .extensions
+            .lock()
+            .unwrap_or_else(PoisonError::into_inner);
+        Arc::clone(extensions.get_or_insert_default::<Arc<T>>())
     }
 
     pub(crate) fn cancellation(&self) -> &CancellationToken {

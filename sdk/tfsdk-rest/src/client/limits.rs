@@ -65,10 +65,6 @@ impl Default for RetryPolicy {
 }
 
 impl Client {
-    pub(crate) fn max_retries(&self) -> u32 {
-        self.settings.limits.retry.most
-    }
-
     /// Names the provider's argument in the `failure` of a request that has used up its retries.
     pub(crate) fn after_last_retry(&self, failure: Failure) -> Failure {
         if !self.settings.limits.offers_pace {
@@ -76,7 +72,7 @@ impl Client {
         }
         failure.and(&format!(
             "The provider has retried it as often as its `max_retries` allows: {}.",
-            self.max_retries()
+            self.settings.limits.retry.most
         ))
     }
 

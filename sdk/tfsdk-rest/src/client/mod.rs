@@ -5,7 +5,7 @@
 //! | How is the client configured? | `connection`, `limits`, `parameters`; `transport` and `crypto` build it |
 //! | Where does a request go? | `endpoint`, `servers`, `base_url`; `next` for a link in a response; `redirect`, `see_other` |
 //! | How is it authenticated? | `signing` for one request, with the credentials of `authentication`; `sessions` ends those of a login |
-//! | When is it sent, and sent again? | `limit` for concurrency and rate; `repeat` is the loop, `retry` its decision, and `attempt` one round; `watch` lets the sender of a write look again |
+//! | When is it sent, and sent again? | `limit` for concurrency and rate; `repeat` is the loop, `retry` its decision, `budget` its count, and `attempt` one round; `watch` lets the sender of a write look again |
 //! | What comes back? | `receive` reads the response, and `refusal` words an error |
 //! | What do the resources of one run share? | `read_cache`; `recent` creates, `edits` and `deletions` |
 //! | How can requests be watched? | `log`, with each `adaptation` of a write; `observe` and `codec` for tools such as the live test |
@@ -14,6 +14,7 @@ mod adaptation;
 mod attempt;
 pub(crate) mod authentication;
 mod base_url;
+mod budget;
 mod codec;
 pub(crate) mod connection;
 pub(crate) mod crypto;
@@ -90,7 +91,7 @@ pub struct Client {
     settings: Settings,
     /// One HTTP client for each server, because TLS and proxy use are fixed when it is built.
     http: BTreeMap<&'static str, OnceCell<transport::HttpClient>>,
-    /// The number of successful responses so far.
+    /// The successful responses that show the progress of the run; see `budget`.
     successes: AtomicU64,
     pub(crate) recent: recent::Recent,
     pub(crate) edits: edits::Edits,

@@ -1,12 +1,12 @@
-//! Sends a request until it succeeds, or `retry` allows no further attempt.
+//! Sends a request until it succeeds, or `retry` and the `budget` allow no further attempt.
 
-use super::{Client, SendError, log, retry};
+use super::budget::Budget;
+use super::{Client, log, retry};
 use crate::declaration::Method;
 use crate::failure::Failure;
 use crate::value::secrets::Secrets;
 use crate::wire::request::Request;
 use crate::wire::response::Response;
-use std::sync::atomic::Ordering;
 use tfsdk::Context;
 
 impl Client {
@@ -18,54 +18,59 @@ impl Client {
         secrets: &Secrets,
     ) -> Result<Response, Failure> {
         let limits = &self.settings.limits;
-        let mut pause = limits.pause;
         let choice = self.choice(request)?;
         let _writing = (request.method != Method::Get).then(|| self.until_write.writing());
-        let mut doubtful = false;
-        let mut repetition = 0;
-        let mut successes = self.successes.load(Ordering::Relaxed);
-        let (result, late) = loop {
-            let result = self.send_signed(context, request, secrets, &choice).await;
-            if self.lost_to_others(&result, &mut successes) {
-                (repetition, pause) = (0, limits.pause);
+        let budget = Budget::of(self, context, request);
+        let (mut doubtful, mut is_exhausted, mut late) = (false, false, None);
+        let result = loop {
+            if let Err(error) = budget.admit(context, secrets).await {
+                break Err(error);
             }
-            let next = retry::next(limits.retry, request, &result, repetition, pause);
-            let is_named = || {
-                let (texts, call) = (&self.settings.retry_texts, || request.describe(secrets));
-                repetition < limits.retry.most && retry::matches_retry_text(texts, call, &result)
+            let mut result = self.send_signed(context, request, secrets, &choice).await;
+            budget.record(&result);
+
+            let (texts, call) = (&self.settings.retry_texts, || request.describe(secrets));
+            let is_named = retry::matches_retry_text(texts, call, &result);
+            let backoff = budget.backoff();
+            let usual = retry::next(limits.retry, request, &result, backoff);
+            let Some(next) = usual.or_else(|| is_named.then(|| retry::after(&result, backoff)))
+            else {
+                budget.conclude(&result);
+                break result;
             };
-            let is_checked = request.is_checked && !is_named();
-            let next = next.or_else(|| is_named().then(|| retry::after(&result, pause)));
-            let wait = match next.map(|next| next.within(context.time_left(), limits)) {
-                Some(Ok(wait)) => wait,
-                beyond => break (result, beyond.and_then(Result::err).flatten()),
-            };
-            if is_checked && let Ok(response @ Response { status: 500.., .. }) = result {
-                break (
-                    Ok(Response {
-                        postponed: Some(wait),
-                        ..response
-                    }),
-                    None,
-                );
+            if !budget.has_retry() {
+                is_exhausted = usual.is_some();
+                break result;
             }
-            repetition += 1;
-            log(context, request, secrets).retry(repetition, wait);
+            let wait = match next.within(context.time_left(), limits) {
+                Ok(wait) => wait,
+                Err(explanation) => {
+                    late = explanation;
+                    break result;
+                }
+            };
+            let attempts = budget.spend_retry();
+            // The sender of an addition first reads whether it was applied.
+            if request.is_checked
+                && !is_named
+                && let Ok(response @ Response { status: 500.., .. }) = &mut result
+            {
+                response.postponed = Some(wait);
+                break result;
+            }
+
+            log(context, request, secrets).retry(attempts, wait);
             self.pause_for(context, wait).await;
             if context.is_cancelled() {
-                break (result, None);
+                break result;
             }
-            doubtful |= request.method != Method::Get
-                && result
+            if request.method != Method::Get {
+                doubtful |= result
                     .as_ref()
                     .map_or_else(|error| !error.unsent, Response::may_have_happened);
-            pause = pause.saturating_mul(2);
-            if request.method != Method::Get {
                 super::watch::before_repeat(doubtful).await;
             }
         };
-        let would_go_on = retry::next(limits.retry, request, &result, 0, pause).is_some();
-        let is_exhausted = would_go_on && repetition >= limits.retry.most;
         let error = match result {
             Ok(response) => {
                 return Ok(Response {
@@ -87,15 +92,5 @@ impl Client {
         } else {
             failure
         })
-    }
-
-    /// Whether this request was rate-limited while others succeeded, judged by `successes`, which it updates. The run
-    /// is then making progress, and must not fail because one request keeps losing the race.
-    fn lost_to_others(&self, result: &Result<Response, SendError>, successes: &mut u64) -> bool {
-        let Ok(response) = result else { return false };
-        let now = self
-            .successes
-            .fetch_add(response.is_success().into(), Ordering::Relaxed);
-        std::mem::replace(successes, now) != now && response.is_rate_limited()
     }
 }

@@ -14,7 +14,7 @@ use std::time::Duration;
 pub(super) enum Next {
     /// This backoff, with jitter.
     After(Duration),
-    /// Exactly as the server says.
+    /// As the server says, and a little longer, so that requests that were rejected together do not return together.
     Asked(Duration),
     /// Until a rate limit resets. If that is too far away, backing off may still succeed: a token
     /// bucket reports when it is full, not when it has the next token.
@@ -30,12 +30,8 @@ pub(super) fn next(
     retry: RetryPolicy,
     request: &Request,
     result: &Result<Response, SendError>,
-    repetition: u32,
     pause: Duration,
 ) -> Option<Next> {
-    if repetition >= retry.most {
-        return None;
-    }
     let repeatable = request.repeatable;
     match result {
         Ok(response) if says_gone(request.gone, response) && response.status == 500 => None,
@@ -64,6 +60,7 @@ pub(super) fn next(
 pub(super) fn after(result: &Result<Response, SendError>, pause: Duration) -> Next {
     let response = result.as_ref().ok();
     let asked = response.and_then(Response::asked_pause);
+    let asked = asked.filter(|asked| !asked.is_zero());
     match (asked, response.and_then(Response::reset)) {
         (Some(asked), _) => Next::Asked(asked),
         (None, Some(reset)) => Next::Reset {
@@ -133,7 +130,7 @@ impl Next {
                 pause.as_secs(),
                 limits.longest_asked.as_secs()
             ))),
-            (Self::Asked(pause), _) => Ok(pause),
+            (Self::Asked(pause), _) => Ok(pause.saturating_add(jittered(limits.pause))),
         }
     }
 }
@@ -180,14 +177,8 @@ mod tests {
     fn only_repeatable_requests_are_repeated() {
         let failed = answered(503, None);
         for repeatable in [true, false] {
-            let waits = next(
-                RetryPolicy::default(),
-                &request(repeatable),
-                &failed,
-                0,
-                PAUSE,
-            )
-            .is_some();
+            let waits =
+                next(RetryPolicy::default(), &request(repeatable), &failed, PAUSE).is_some();
             assert_eq!(waits, repeatable);
         }
     }
@@ -199,7 +190,6 @@ mod tests {
                 RetryPolicy::default(),
                 &request(false),
                 &answered(status, asked),
-                0,
                 PAUSE,
             )
         };
@@ -227,7 +217,6 @@ mod tests {
                 RetryPolicy::default(),
                 &request(true),
                 &answered(status, None),
-                0,
                 PAUSE,
             )
             .is_some();
@@ -235,14 +224,10 @@ mod tests {
         }
         let broken = Err(SendError::transient(Failure::new("")));
         assert_eq!(
-            next(RetryPolicy::default(), &request(true), &broken, 2, PAUSE),
+            next(RetryPolicy::default(), &request(true), &broken, PAUSE),
             Some(Next::After(PAUSE))
         );
-        assert_eq!(
-            next(RetryPolicy::default(), &request(true), &broken, 3, PAUSE),
-            None
-        );
-        let post = |result: &_| next(RetryPolicy::default(), &request(false), result, 0, PAUSE);
+        let post = |result: &_| next(RetryPolicy::default(), &request(false), result, PAUSE);
         assert_eq!(post(&broken), None);
         let unsent = Err(SendError {
             unsent: true,
@@ -255,7 +240,7 @@ mod tests {
         );
         let hopeless = Err(SendError::permanent(Failure::new("")));
         assert_eq!(
-            next(RetryPolicy::default(), &request(true), &hopeless, 0, PAUSE),
+            next(RetryPolicy::default(), &request(true), &hopeless, PAUSE),
             None
         );
     }
@@ -267,7 +252,6 @@ mod tests {
                 RetryPolicy::default(),
                 &request(true),
                 &answered(429, Some(text)),
-                0,
                 PAUSE,
             )
         };
@@ -279,7 +263,7 @@ mod tests {
             Some(Duration::from_secs(7))
         );
         let past = wait("Sun, 06 Nov 1994 08:49:37 GMT");
-        assert_eq!(past, Some(Next::Asked(Duration::ZERO)));
+        assert_eq!(past, Some(Next::After(PAUSE)));
     }
 
     #[test]
@@ -287,14 +271,7 @@ mod tests {
         for (reset, expected) in [(30, 30), (3_600, 0)] {
             let mut limited = answered(429, None).unwrap();
             limited.headers.insert("ratelimit-reset", reset.into());
-            let next = next(
-                RetryPolicy::default(),
-                &request(false),
-                &Ok(limited),
-                0,
-                PAUSE,
-            )
-            .unwrap();
+            let next = next(RetryPolicy::default(), &request(false), &Ok(limited), PAUSE).unwrap();
             assert_eq!(
                 next.within(None, &Limits::default()).unwrap().as_secs(),
                 expected
@@ -329,10 +306,12 @@ mod tests {
         let asked = |seconds, left: Option<u64>| {
             let left = left.map(Duration::from_secs);
             let found = Next::Asked(Duration::from_secs(seconds)).within(left, &limits);
-            found.map_err(Option::unwrap_or_default)
+            found
+                .map(|pause| pause.as_secs())
+                .map_err(Option::unwrap_or_default)
         };
-        assert_eq!(asked(90, None), Ok(Duration::from_secs(90)));
-        assert_eq!(asked(900, Some(1_000)), Ok(Duration::from_secs(900)));
+        assert_eq!(asked(90, None), Ok(90));
+        assert_eq!(asked(900, Some(1_000)), Ok(900));
         let error = asked(900, Some(60)).unwrap_err();
         assert!(
             error.contains("wait 900 s") && error.contains("only 60 s"),

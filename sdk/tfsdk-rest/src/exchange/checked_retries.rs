@@ -24,15 +24,11 @@ impl Exchange<'_> {
         }
     }
 
-    /// Pauses if the write that has ended in `failure` may be repeated unless a read shows it, and counts that among its `retries`.
-    pub(crate) async fn pause_before_check(&self, failure: &Failure, retries: &mut u32) -> bool {
+    /// Pauses if the write that has ended in `failure` may be repeated unless a read shows it.
+    pub(crate) async fn pause_before_check(&self, failure: &Failure) -> bool {
         let Some(pause) = failure.retry().postponed else {
             return false;
         };
-        if *retries >= self.client.max_retries() {
-            return false;
-        }
-        *retries += 1;
         self.client.pause_for(self.context, pause).await;
         !self.context.is_cancelled()
     }

@@ -32,6 +32,14 @@ pub(crate) enum Refusal {
 }
 
 impl Reply {
+    /// Whether the server has refused to look at the request, as under a rate limit. No other body would help.
+    pub(crate) fn is_turned_away(&self) -> bool {
+        let Self::Refused(failure, Refusal::Other) = self else {
+            return false;
+        };
+        failure.is_transient() || failure.status() == Some(429)
+    }
+
     /// Whether an earlier attempt of the request may have been applied.
     pub(crate) fn is_doubtful(&self) -> bool {
         match self {

@@ -122,7 +122,8 @@ async fn send_attempts(write: Write<'_>, before: &Before, look_alikes: &mut Vec<
         attempt.exchange = &without_client_retries;
     }
 
-    let mut retries = CreateRetries::default();
+    // `None` until the API first fails to see a new object that the request refers to.
+    let mut reference_pauses = None;
     loop {
         let is_existing = exchange.pre_read().baseline().is_some()
             && write.resource.declaration.binding.element.is_none();
@@ -137,9 +138,7 @@ async fn send_attempts(write: Write<'_>, before: &Before, look_alikes: &mut Vec<
         };
         // `pause_before_check` is true if the client has noted such a retry, and its limit of retries is not reached.
         if let Reply::Refused(failure, _) = &reply
-            && exchange
-                .pause_before_check(failure, &mut retries.after_orphan_search)
-                .await
+            && exchange.pause_before_check(failure).await
         {
             let found = Box::pin(orphans::find_orphans(write, before)).await;
             if !found.is_empty() && exchange.has(Safeguard::Duplicates) {
@@ -149,7 +148,7 @@ async fn send_attempts(write: Write<'_>, before: &Before, look_alikes: &mut Vec<
             *look_alikes = found;
             continue;
         }
-        if prepare_retry(write, &reply, &mut retries).await {
+        if prepare_retry(write, &reply, &mut reference_pauses).await {
             continue;
         }
         return match reply {
@@ -164,19 +163,11 @@ async fn send_attempts(write: Write<'_>, before: &Before, look_alikes: &mut Vec<
     }
 }
 
-/// The retries so far, for each of the first two rows of the table above.
-#[derive(Default)]
-struct CreateRetries<'a> {
-    after_orphan_search: u32,
-    /// `None` until the API first fails to see a new object that the request refers to.
-    for_reference: Option<Retries<'a>>,
-}
-
 /// Pauses or simplifies the body if that may overcome the refusal in `reply`. Returns whether to send again.
 async fn prepare_retry<'a>(
     write: Write<'a>,
     reply: &Reply,
-    retries: &mut CreateRetries<'a>,
+    reference_pauses: &mut Option<Retries<'a>>,
 ) -> bool {
     let (declaration, exchange) = (write.resource.declaration, write.exchange);
     let (Reply::Gone(failure) | Reply::Refused(failure, _)) = reply else {
@@ -188,7 +179,7 @@ async fn prepare_retry<'a>(
         exchange,
         write.decision,
         (reply, rejection),
-        &mut retries.for_reference,
+        reference_pauses,
     )
     .await
     {

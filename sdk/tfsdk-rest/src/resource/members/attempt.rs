@@ -74,8 +74,6 @@ pub(crate) struct MemberWrite<'a> {
     pub(crate) unmanaged: PreRead,
     /// The pauses while the parent is busy.
     pauses: Retries<'a>,
-    /// How often a read has shown that a failed addition was not applied.
-    checks: u32,
     /// The outcome of the last attempt that was or may have been applied.
     pub(crate) outcome: Option<Outcome>,
     /// Who has added the element, if its addition was refused although it exists.
@@ -104,7 +102,6 @@ impl<'a> MemberWrite<'a> {
             change,
             unmanaged: PreRead::default(),
             pauses: Retries::new(exchange, busy_limit),
-            checks: 0,
             outcome: None,
             added_by: None,
         }
@@ -180,9 +177,7 @@ pub(crate) async fn attempt_member(
     // The client does not retry an addition, which might add the element twice. It is repeated here, after a read.
     // `pause_before_check` is true if the client has left such a retry to this function, and retries remain.
     if let Reply::Refused(failure, _) = &reply
-        && exchange
-            .pause_before_check(failure, &mut target.checks)
-            .await
+        && exchange.pause_before_check(failure).await
     {
         if !read_shows(write, change).await? {
             return Ok(Attempted::Again);

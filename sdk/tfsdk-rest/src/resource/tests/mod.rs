@@ -2,6 +2,7 @@
 
 mod absence;
 mod answers;
+mod budget;
 mod creating;
 mod destroying;
 mod existing;

@@ -128,8 +128,8 @@ async fn try_ways<'a>(
             continue;
         }
 
-        // Another way cannot mend a conflict or a 5xx, so only other rejections move on to it.
-        if matches!(reply, Reply::Refused(_, Refusal::Other)) {
+        // Another way cannot mend a conflict, a 5xx or a rate limit, so only other rejections move on to it.
+        if matches!(reply, Reply::Refused(_, Refusal::Other)) && !reply.is_turned_away() {
             if !is_last_way {
                 first_rejection.get_or_insert(reply);
                 way_index += 1;

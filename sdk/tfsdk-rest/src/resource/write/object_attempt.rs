@@ -47,6 +47,9 @@ pub(super) async fn attempt_object<'a>(
     let decision = decision_for_request(way, attempt, &batch.later);
     let write = way.with(&decision);
     let reply = send_and_record(write, !attempt.demanded.is_empty(), has_more).await?;
+    if reply.is_turned_away() {
+        return Ok(Attempted::Final(reply));
+    }
 
     let rejection = reply.rejection();
     // The server may not know yet of an object that this run has just created, and that the body refers to.

@@ -37,9 +37,6 @@ use seen::{Seen, digest};
 use std::collections::HashSet;
 use tfsdk::value::json::Json;
 
-/// A list with more pages than this counts as endless.
-const MOST_PAGES: u64 = 100_000;
-
 /// A filter may leave some pages empty, but not so many in a row.
 const MOST_EMPTY_PAGES: u64 = 1_000;
 
@@ -213,8 +210,6 @@ impl Walk {
             "repeats the objects of an earlier page".to_owned()
         } else if self.empty_pages >= MOST_EMPTY_PAGES {
             format!("still links to a next page after {MOST_EMPTY_PAGES} consecutive empty pages")
-        } else if self.pages >= MOST_PAGES {
-            format!("still links to a next page after {MOST_PAGES} pages")
         } else {
             return Ok(next);
         };
