@@ -137,3 +137,46 @@ fn the_order_can_be_broken() {
         assert_eq!(faults(path, code).len(), count, "{path}: {code}");
     }
 }
+
+/// A hook's own warnings are its author's: `planning` passes them on, and `remote` those of a hook in another process.
+#[test]
+fn the_runtime_warns_only_through_its_enum() {
+    let exempt = [
+        "failure/warning.rs",
+        "hooks/planning.rs",
+        "hooks/remote/forward.rs",
+    ];
+    let calls = [".warning(", ".attribute_warning(", "Severity::Warning"];
+    let mut paths: Vec<_> = sources()
+        .into_iter()
+        .filter(|(_, code)| calls.iter().any(|call| code.contains(call)))
+        .map(|(path, _)| path)
+        .collect();
+    paths.sort();
+    assert_eq!(paths, exempt, "fail, log, or name a kind of `Warning`");
+}
+
+#[test]
+fn the_manual_lists_each_kind_of_warning() {
+    let text_of = |folder, name| files(folder, name).into_iter().next().unwrap().1;
+    let code = text_of("sdk/tfsdk-rest/src/failure/", "warning.rs");
+    let variants = code
+        .lines()
+        .skip_while(|line| !line.contains("enum Warning"))
+        .take_while(|line| *line != "}")
+        .filter(|line| !line.contains("///"))
+        .filter_map(|line| line.trim().strip_suffix(','));
+    let page = text_of("docs/reference/runtime/", "errors.md");
+    let rows = page
+        .lines()
+        .skip_while(|line| *line != "## Warnings")
+        .skip_while(|line| !line.starts_with("| ---"))
+        .skip(1)
+        .map_while(|line| line.strip_prefix("| ")?.split(" |").next());
+    let declared: Vec<_> = variants.map(str::to_lowercase).collect();
+    let listed: Vec<_> = rows
+        .map(|kind| kind.replace(' ', "").to_lowercase())
+        .collect();
+    assert!(declared.len() > 5, "the enum has moved");
+    assert_eq!(listed, declared);
+}

@@ -202,28 +202,13 @@ impl Api {
         );
     }
 
-    /// After the write of `config` has warned: applies a plan that shows added elements, which warns once more, and then
-    /// a rename. Returns the first action and the warning that the plans repeat, if any.
-    pub async fn settle(&mut self, config: &Json) -> (Action, String) {
-        let action = self.plan(config).await.action;
-        if action == Action::Update {
-            assert!(
-                self.apply(config).await.contains("cannot prove"),
-                "{config}"
-            );
-        }
+    /// After the write of `config`: no plan shows anything, nor does a rename.
+    pub async fn stays_settled(&mut self, config: &Json) {
         let plan = self.plan(config).await;
-        let warning = text_of(&plan.expect(Action::NoOp).warnings);
+        assert_eq!(text_of(&plan.expect(Action::NoOp).warnings), "", "{config}");
         let mut renamed = config.clone();
         renamed["name"] = json!("b");
-        assert_eq!(self.apply(&renamed).await, "", "{config}");
-        let plan = self.plan(&renamed).await;
-        assert_eq!(
-            text_of(&plan.expect(Action::NoOp).warnings),
-            warning,
-            "{config}"
-        );
-        (action, warning)
+        self.converges(&renamed).await;
     }
 
     pub async fn import(&mut self, id: &str) {

@@ -38,6 +38,7 @@ mod observed;
 mod ordinary_expressions;
 mod origins;
 mod others;
+mod outcomes;
 mod page_or_array;
 mod refreshing;
 mod refusals;

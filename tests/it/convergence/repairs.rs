@@ -167,8 +167,13 @@ async fn an_unconfigured_flag_that_the_server_lowers_stays_lowered() {
         let config = |name, note| json!({"name": name, "note": note, "contact": {"city": "Rome"}});
         let case = format!("{method} {flag} {place} {blanks_note}");
         api.converges(&config("a", "n")).await;
-        let warning = api.apply(&config("b", "n")).await;
-        assert!(warning.contains(&format!("`{place}`")), "{case}: {warning}");
+        // A server that blanks what a request omits may have reset the flag too.
+        if blanks_note {
+            let error = api.fails(&config("b", "n")).await;
+            assert!(error.contains(&format!("`{place}`")), "{case}: {error}");
+        } else {
+            assert_eq!(api.apply(&config("b", "n")).await, "", "{case}");
+        }
         assert_eq!(api.first()["note"], "n", "{case}");
         assert_eq!(
             api.plan(&config("b", "n")).await.action,

@@ -1,4 +1,4 @@
-//! A similar value is an error, also after an import. A collection that the server rearranges or completes settles.
+//! A similar value is an error, also after an import. A collection that the server rearranges settles.
 
 use super::api::{Api, api, document};
 use super::mismatches::text;
@@ -92,14 +92,15 @@ async fn settles(api: &mut Api, config: &Json) {
     let warning = api.apply(config).await;
 
     assert!(!warning.contains("replace"), "{config}: {warning}");
-    assert_eq!(api.settle(config).await.0, Action::NoOp, "{config}");
+    api.stays_settled(config).await;
     assert_eq!(api.ids(), ["w1"]);
 }
 
 #[tokio::test]
-async fn an_import_changes_no_verdict() {
+async fn an_import_accepts_no_further_difference() {
     for (index, (schema, pair, is_scalar)) in cases().into_iter().enumerate() {
         let config = with(&pair[0]);
+        let is_completed = pair[1].to_string().len() > pair[0].to_string().len();
         let mut api = storing(["put", "patch"][index % 2], schema, pair).await;
         if is_scalar {
             assert!(
@@ -111,7 +112,13 @@ async fn an_import_changes_no_verdict() {
             continue;
         }
         api.apply(&config).await;
-        api.settle(&config).await;
+        if is_completed {
+            // The plan removes what the server has added, and the server adds it again.
+            api.import("w1").await;
+            assert!(api.fails(&config).await.contains("`it"), "{config}");
+            continue;
+        }
+        api.stays_settled(&config).await;
         api.set("name", json!("a"));
         api.import("w1").await;
         settles(&mut api, &config).await;

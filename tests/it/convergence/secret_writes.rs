@@ -260,7 +260,7 @@ async fn an_update_does_not_make_an_imported_secret_a_reason_to_replace() {
 }
 
 #[tokio::test]
-async fn a_mask_that_survives_two_applies_is_the_servers_own() {
+async fn a_mask_that_survives_its_removal_stays_a_diff() {
     let mapping = mapping("{attributes: {pin: {sensitive: true, optional: true}}}");
     let mut api = api(
         &document("patch", json!({"pin": text()})),
@@ -271,10 +271,10 @@ async fn a_mask_that_survives_two_applies_is_the_servers_own() {
     api.converges(&json!({"name": "a", "pin": "open sesame"}))
         .await;
     let config = json!({"name": "a"});
-    assert!(api.apply(&config).await.contains("`pin`"));
-    assert_eq!(api.plan(&config).await.action, Action::Update);
-    api.apply(&config).await;
-    assert_eq!(api.plan(&config).await.action, Action::NoOp);
+    for _ in 0..2 {
+        assert!(api.fails(&config).await.contains("`pin`"));
+        assert_eq!(api.plan(&config).await.action, Action::Update);
+    }
 }
 
 #[tokio::test]

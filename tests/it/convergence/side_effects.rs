@@ -1,4 +1,4 @@
-//! Every kind of write names what it has cost beyond its plan, and says nothing of what an honest server changes.
+//! Every kind of write fails for what it has cost beyond its plan, and says nothing of what an honest server changes.
 
 use super::WIDGET;
 use super::api::{Api, Response, Store, api, content, document, text_of};
@@ -55,9 +55,13 @@ async fn settings(
     api
 }
 
+/// The errors of a destroy, which must not warn.
 async fn destroy(api: &mut Api, address: &str) -> String {
-    api.core.destroy(address).await.unwrap();
-    text_of(api.core.delete_warnings())
+    if let Err(failure) = api.core.destroy(address).await {
+        return failure.to_string();
+    }
+    assert_eq!(text_of(api.core.delete_warnings()), "");
+    String::new()
 }
 
 #[tokio::test]
@@ -65,15 +69,15 @@ async fn the_first_write_and_the_reset_of_a_singleton_name_what_returns_to_a_def
     let stored = json!({"name": "a", "days": 365, "open": false, "mail": {"port": 2525}});
     let defaults = json!({"days": 30, "open": true, "mail": {"port": 2524}});
     let mut api = settings("patch", stored.clone(), resetting(defaults)).await;
-    let created = api.apply(&json!({"name": "b"})).await;
+    let created = api.fails(&json!({"name": "b"})).await;
     for name in ["days", "open", "mail"] {
         api.set(name, stored[name].clone());
     }
-    for warnings in [created, destroy(&mut api, WIDGET).await] {
+    for errors in [created, destroy(&mut api, WIDGET).await] {
         for address in ["days", "open", "mail.port"] {
             assert!(
-                warnings.contains(&format!("For `{address}`")),
-                "{address}: {warnings}"
+                errors.contains(&format!("For `{address}`")),
+                "{address}: {errors}"
             );
         }
     }
@@ -115,8 +119,8 @@ async fn an_adoption_names_an_unconfigured_value_that_it_resets() {
     let mut api = api(&document, &mapping, resetting(json!({"days": 30}))).await;
     api.store()
         .respond("POST /widgets", &json!({"name": "a", "days": 365}));
-    let warning = api.apply(&json!({"name": "a", "note": "ours"})).await;
-    assert!(warning.contains("For `days`"), "{warning}");
+    let error = api.fails(&json!({"name": "a", "note": "ours"})).await;
+    assert!(error.contains("For `days`"), "{error}");
 }
 
 #[tokio::test]
@@ -201,9 +205,12 @@ async fn an_undocumented_property_is_named_if_it_is_emptied_or_reset_with_an_arg
             .await;
         api.set("theme", json!("dark"));
         api.set("link", json!("/view/first"));
-        let warning = api.apply(&json!({"name": "second", "note": "ours"})).await;
-        assert_eq!(warning.contains("For `theme`"), is_named, "{warning}");
-        assert_eq!(warning.is_empty(), !is_named, "{warning}");
+        let config = json!({"name": "second", "note": "ours"});
+        if is_named {
+            let error = api.fails(&config).await;
+            assert!(error.contains("For `theme`"), "{error}");
+        }
+        api.converges(&config).await;
     }
 }
 
@@ -214,8 +221,8 @@ async fn a_reset_of_the_elements_of_others_is_named() {
     let mut api = api(&document, &mapping, resetting(json!({"tags": []}))).await;
     api.converges(&json!({"name": "a", "tags": ["ours"]})).await;
     api.set("tags", json!(["ours", "theirs"]));
-    let warning = api.apply(&json!({"name": "b", "tags": ["ours"]})).await;
-    assert!(warning.contains("For `tags`"), "{warning}");
+    let error = api.fails(&json!({"name": "b", "tags": ["ours"]})).await;
+    assert!(error.contains("For `tags`"), "{error}");
 }
 
 #[tokio::test]
@@ -270,10 +277,17 @@ async fn elements_under(
     api
 }
 
+/// The errors of an apply, which must not warn.
 async fn apply_rule(api: &mut Api, action: &str) -> String {
     let config = json!({"widget_id": "w1", "name": "ours", "action": action});
     let plan = api.core.plan(RULE, config.clone()).await.unwrap();
-    text_of(&api.core.apply_plan(&plan, config).await.unwrap())
+    match api.core.apply_plan(&plan, config).await {
+        Ok(warnings) => {
+            assert_eq!(text_of(&warnings), "");
+            String::new()
+        }
+        Err(failure) => failure.to_string(),
+    }
 }
 
 #[tokio::test]
@@ -337,15 +351,15 @@ async fn each_write_of_an_element_names_what_its_parent_and_siblings_have_lost()
             let mut widget = api.first();
             *widget.pointer_mut(place).unwrap() = parent().pointer(place).unwrap().clone();
             api.store().widgets.insert("w1".to_owned(), widget);
-            let warning = match action {
+            let error = match action {
                 Some(action) => apply_rule(&mut api, action).await,
                 None => destroy(&mut api, RULE).await,
             };
-            let named = warning
+            let named = error
                 .split("For `")
                 .nth(1)
                 .and_then(|rest| rest.split('`').next());
-            assert_eq!(named, path, "{action:?}: {warning}");
+            assert_eq!(named, path, "{action:?}: {error}");
         }
     }
 }
@@ -388,8 +402,8 @@ async fn a_setting_of_the_parent_that_is_switched_off_is_named_but_not_a_status(
         })
         .await;
         api.set(flag, json!(true));
-        let warning = apply_rule(&mut api, "allow").await;
-        assert_eq!(warning.contains(flag), is_named, "{warning}");
+        let error = apply_rule(&mut api, "allow").await;
+        assert_eq!(error.contains(flag), is_named, "{error}");
     }
 }
 

@@ -1,4 +1,4 @@
-//! Documents, lists and maps that the server completes or rearranges settle, and warn unless only their order has changed.
+//! Documents, lists and maps that the server completes or rearranges settle, except for added elements.
 
 use super::api::{api, document};
 use super::mismatches::text;
@@ -18,15 +18,13 @@ fn objects(key: &str) -> Json {
 #[derive(Clone, Copy, Debug, PartialEq)]
 enum Then {
     Silent,
-    /// The write warns, and plans show nothing.
-    Warn,
-    /// The write warns, and plans show added elements, until an apply has failed to remove them.
+    /// The write warns, and plans show the added elements.
     Diff,
     Fail,
 }
 
 /// Checks the create, and an update that sets the value. No message has the value `hidden`.
-async fn warns(schema: &Json, pair: [Json; 2], sent: &Json, (hidden, then): (&str, Then)) {
+async fn check(schema: &Json, pair: [Json; 2], sent: &Json, (hidden, then): (&str, Then)) {
     for (update, is_created) in [("put", true), ("put", false), ("patch", false)] {
         let mut api = storing(update, schema.clone(), "", pair.clone()).await;
         if !is_created {
@@ -40,13 +38,10 @@ async fn warns(schema: &Json, pair: [Json; 2], sent: &Json, (hidden, then): (&st
         let is_right = said.matches("cannot prove").count() == usize::from(then != Then::Silent)
             && !said.contains(hidden);
         assert!(is_right, "{pair:?} by {update}: {said}");
-        if then != Then::Fail {
-            let (action, repeated) = api.settle(&config).await;
-            assert_eq!(
-                (action == Action::Update, repeated.as_str()),
-                (then == Then::Diff, ""),
-                "{pair:?} by {update}"
-            );
+        match then {
+            Then::Silent => api.stays_settled(&config).await,
+            Then::Diff => assert_eq!(api.plan(&config).await.action, Action::Update, "{pair:?}"),
+            Then::Fail => {}
         }
     }
 }
@@ -63,17 +58,17 @@ async fn only_the_same_document_is_proven_equal() {
         (
             json!({"a": 1}),
             json!({"a": 1, "admin": true}),
-            ("admin", Then::Warn),
+            ("admin", Then::Silent),
         ),
         (
             json!({"a": [{"b": 1}]}),
             json!({"a": [{"b": 1, "open": false}]}),
-            ("open", Then::Warn),
+            ("open", Then::Silent),
         ),
         (
             json!({"a": 1, "open": false}),
             json!({"a": 1}),
-            ("open", Then::Warn),
+            ("open", Then::Silent),
         ),
         (
             json!({"role": "Admin"}),
@@ -93,7 +88,7 @@ async fn only_the_same_document_is_proven_equal() {
         (
             json!({"do": ["a", "a"]}),
             json!({"do": ["a"]}),
-            ("\"do\"", Then::Warn),
+            ("\"do\"", Then::Silent),
         ),
         (
             json!({"do": ["read"]}),
@@ -102,10 +97,10 @@ async fn only_the_same_document_is_proven_equal() {
         ),
     ] {
         let texts = [&sent, &stored].map(|one| json!(one.to_string()));
-        warns(&text(), texts.clone(), &texts[0], shown).await;
+        check(&text(), texts.clone(), &texts[0], shown).await;
         let lists = [&sent, &stored].map(|one| json!([one]));
-        warns(&list_of(free.clone()), lists, &json!([texts[0]]), shown).await;
-        warns(&free, [sent, stored], &texts[0], shown).await;
+        check(&list_of(free.clone()), lists, &json!([texts[0]]), shown).await;
+        check(&free, [sent, stored], &texts[0], shown).await;
     }
     let sent = json!(r#"{ "b": 0.333333333333333333333333, "a": [1.0, 2] }"#);
     let stored = json!({"a": [1, 2], "b": 1.0 / 3.0});
@@ -120,11 +115,16 @@ async fn only_the_same_document_is_proven_equal() {
 }
 
 #[tokio::test]
-async fn a_masked_or_completed_value_warns_and_a_rearranged_one_does_not() {
+async fn an_extended_list_warns_and_a_masked_or_rearranged_value_does_not() {
     let (texts, numbers) = (list_of(text()), list_of(json!({"type": "integer"})));
     let each = |key: &str, all: &[&str]| all.iter().map(|one| json!({key: one})).collect();
     for (schema, sent, stored, shown) in [
-        (text(), json!("plain"), json!("****"), ("****", Then::Warn)),
+        (
+            text(),
+            json!("plain"),
+            json!("****"),
+            ("****", Then::Silent),
+        ),
         (
             text(),
             json!("Café Noir!"),
@@ -141,13 +141,13 @@ async fn a_masked_or_completed_value_warns_and_a_rearranged_one_does_not() {
             texts.clone(),
             json!(["a", "a"]),
             json!(["a"]),
-            ("\"a\"", Then::Warn),
+            ("\"a\"", Then::Silent),
         ),
         (
             texts.clone(),
             json!(["A", "a"]),
             json!(["a"]),
-            ("\"A\"", Then::Warn),
+            ("\"A\"", Then::Silent),
         ),
         (
             texts.clone(),
@@ -178,7 +178,7 @@ async fn a_masked_or_completed_value_warns_and_a_rearranged_one_does_not() {
             list_of(map_of(text())),
             json!([{"a": "1"}]),
             json!([{"a": "1", "admin": "yes"}]),
-            ("admin", Then::Warn),
+            ("admin", Then::Silent),
         ),
         (
             objects("mode"),
@@ -199,7 +199,7 @@ async fn a_masked_or_completed_value_warns_and_a_rearranged_one_does_not() {
             ("admin", Then::Diff),
         ),
     ] {
-        warns(&schema, [sent.clone(), stored], &sent, shown).await;
+        check(&schema, [sent.clone(), stored], &sent, shown).await;
     }
 }
 
@@ -253,9 +253,9 @@ async fn each_new_order_that_a_server_sorts_converges() {
 
 #[tokio::test]
 async fn the_warning_shows_no_secret_of_a_document() {
-    let sent = json!({"password": "hunter22", "a": 1});
+    let sent = json!({"password": "hunter22", "a": [1]});
     let stored =
-        json!({"password": "hunter22", "a": 1, "api_token": "s3cr3t-t0ken", "admin": true});
+        json!({"password": "hunter22", "a": [1, 2], "api_token": "s3cr3t-t0ken", "admin": true});
     let texts = [&sent, &stored].map(|one| json!(one.to_string()));
     let config = with(&texts[0]);
     for (schema, pair) in [(json!({"type": "object"}), [sent, stored]), (text(), texts)] {
@@ -268,23 +268,15 @@ async fn the_warning_shows_no_secret_of_a_document() {
 }
 
 #[tokio::test]
-async fn a_key_that_is_added_to_a_configured_map_warns_until_the_mapping_accepts_it() {
-    let pair = [json!({"a": "1"}), json!({"a": "1", "admin": "yes"})];
-    let mut config = with(&pair[0]);
+async fn a_key_that_the_server_adds_to_a_configured_map_is_accepted() {
+    let pair = [json!({"a": "1"}), json!({"a": "1", "managed": "yes"})];
+    let config = with(&pair[0]);
     let mut created = storing("put", map_of(text()), "", pair.clone()).await;
-    let warning = created.apply(&config).await;
-    assert!(
-        warning.contains("admin") && warning.contains("cannot prove"),
-        "{warning}"
-    );
-    config["name"] = json!("b");
     created.converges(&config).await;
+    created.stays_settled(&config).await;
     for mapping in ["", "rules: [{match: '*:it', equal: similar}]"] {
         let mut updated = storing("patch", map_of(text()), mapping, pair.clone()).await;
         updated.converges(&json!({"name": "a"})).await;
-        match mapping {
-            "" => assert!(updated.apply(&config).await.contains("admin")),
-            _ => updated.converges(&config).await,
-        }
+        updated.converges(&config).await;
     }
 }

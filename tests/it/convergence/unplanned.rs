@@ -296,9 +296,6 @@ async fn a_full_update_keeps_a_cleared_value_and_a_rotated_secret() {
         })
         .await;
         assert_eq!(api.first()[name], theirs);
-        assert!(
-            warning.contains("someone else has changed it") && !warning.contains("second-word"),
-            "{warning}"
-        );
+        assert_eq!(warning, "");
     }
 }

@@ -33,16 +33,11 @@ entries! {
     Known {
         /// Nothing shows beforehand that a PATCH replaces the object.
         PatchErasesUndocumented = 238,
-        /// A reset to a default that nobody has seen may be someone else's change behind a lagging read, so its repair warns.
-        WarnsOfReset = 30527,
         /// If an update has no effect of its own, as from null to `[]`, a stale read looks correct and hides what it erased.
         /// A PUT erases only a property that the server has refused by name.
         StaleReadHidesErasure = 1882,
         /// Only an apply that sees what its PATCH has erased can put back a value that the server had filled in.
         UnseenPatchErasesFilled = 189,
-        /// After an import, a lost response or a race, the first update tries to remove what the server filled in, and warns or fails.
-        /// If the plan puts an element in the place of someone else's, each apply fails until the filled value is configured.
-        WarnsOfFilled = 11,
     }
 }
 
@@ -51,12 +46,11 @@ impl Known {
         let replaces = server.patch && server.omitted == Omitted::Resets;
         let erases = replaces || server.patch && server.omitted == Omitted::BlanksStrings;
         match self {
-            Self::PatchErasesUndocumented | Self::WarnsOfReset => replaces,
+            Self::PatchErasesUndocumented => replaces,
             Self::StaleReadHidesErasure => {
                 erases || server.rejects_undocumented && server.omitted == Omitted::Resets
             }
             Self::UnseenPatchErasesFilled => erases && server.fills,
-            Self::WarnsOfFilled => server.fills,
         }
     }
 }

@@ -9,7 +9,7 @@ use crate::declaration::{self, Attribute};
 use crate::exchange::poll::find::Finder;
 use crate::exchange::poll::{Tracker, WaitFailure, unfollowed, without_task};
 use crate::exchange::{Accepted, Exchange, Reply};
-use crate::failure::Failure;
+use crate::failure::{Failure, Warning};
 use crate::hooks::Checked;
 use crate::schema;
 use crate::schema::timeouts::LIMIT;
@@ -96,9 +96,10 @@ impl Action for RestAction {
         let (name, diagnostics) = (self.declaration.type_name, &mut response.diagnostics);
         match self.act(request).await {
             Ok(None) => {}
-            Ok(Some(unknown)) => diagnostics.warning(
+            Ok(Some(unknown)) => Warning::Waived.report(
                 format!("Action {name} may not have succeeded"),
                 unknown.to_string(),
+                diagnostics,
             ),
             Err(failure) => failure.report(format!("Action {name} failed"), diagnostics),
         }

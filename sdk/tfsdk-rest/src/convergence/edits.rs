@@ -11,8 +11,9 @@
 //! ```
 
 use super::removal::null_members;
+use super::restore::restore_filled;
 use super::visit::{Traversal, descend_if};
-use super::{Followers, Memory, Theirs, drop_masks, restore_filled};
+use super::{Followers, Memory, Theirs, drop_masks};
 use crate::declaration::{Attribute, Kind, Presence};
 use crate::value::at;
 use crate::value::secrets::{mask, may_be_secret};

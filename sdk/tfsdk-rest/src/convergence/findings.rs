@@ -38,10 +38,12 @@ pub fn is_similar(sent: &str, stored: &str) -> bool {
 pub(crate) enum Significance {
     /// The server has not done what the plan asked for.
     Contradiction,
-    /// It has something that the plan did not ask about: a computed value has moved, or a list has a further element.
-    Unplanned,
-    /// It has the planned values in an order of its own, or has changed case or white space inside a document.
-    Normalisation,
+    /// It has the configured elements, and further ones that the plan has not removed.
+    Addition,
+    /// An import has read a similar spelling of a create-only value, which no update can send.
+    Unsendable,
+    /// Nothing is wrong: a computed value has moved, someone else has changed a value, or the server has sorted a list.
+    Harmless,
 }
 
 /// One value that the response to a write does not have as planned.
@@ -49,7 +51,6 @@ pub(crate) enum Significance {
 pub(crate) struct Difference {
     pub path: AttributePath,
     pub mismatch: Mismatch,
-    pub resemblance: Resemblance,
     pub significance: Significance,
     /// The planned and the returned value, unless they are secret.
     pub values: Option<(Value, Value)>,

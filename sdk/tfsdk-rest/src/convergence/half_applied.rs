@@ -6,11 +6,13 @@
 //! {"a": 1}        {"b": 2}       {"a": 1, "b": 2}
 //! ```
 
-use super::memory::{Fact, Memory, NEW_ELEMENT};
+use super::memory::{Fact, Memory, NEW_ELEMENT, attribute_key, entry_key};
 use super::visit::{Then, Traversal, descend_if};
 use crate::declaration::{Attribute, Equality, Presence};
+use crate::value::declared;
 use crate::value::equality::json_text;
-use tfsdk::Value;
+use crate::wire::request::Content;
+use tfsdk::{AttributePath, Step, Value};
 
 /// Adds to each subset (a document of which only the configured members count) in `state` the members that only `prior`
 /// has, so that the next update can still remove them.
@@ -44,4 +46,37 @@ pub(crate) fn mark_configured(
         }
         Then::Descend
     });
+}
+
+/// After the server has kept a value at `path`, records the removed optional and computed argument around it as still
+/// configured. Terraform would otherwise take that value for the server's choice, and plan nothing.
+pub(crate) fn mark_unremoved(
+    mut attributes: &'static [Attribute],
+    content: Content<'_>,
+    path: &AttributePath,
+    memory: &mut Memory,
+) {
+    let (mut key, mut outer) = (String::new(), AttributePath::root());
+    for step in path.steps() {
+        outer.push(step.clone());
+        match step {
+            Step::Attribute(name) => {
+                let Some(attribute) = declared(attributes, name) else {
+                    return;
+                };
+                (key, attributes) = (attribute_key(&key, attribute), attribute.kind.members());
+                let is_removed = content.config.get(&outer).is_none_or(Value::is_null)
+                    && content.plan.get(&outer) != content.prior.get(&outer);
+                if is_removed
+                    && attribute.presence == Presence::OptionalComputed
+                    && attribute.is_removable()
+                {
+                    return memory.mark(&key, Fact::Configured);
+                }
+            }
+            Step::Key(name) => key = entry_key(&key, name),
+            Step::Index(index) => key = entry_key(&key, &index.to_string()),
+            Step::Element(_) => return,
+        }
+    }
 }

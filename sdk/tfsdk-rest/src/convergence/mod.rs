@@ -68,20 +68,20 @@ pub(crate) mod variants;
 mod visit;
 
 pub(crate) use comparison::{
-    Against, Carried, Compared, Leniency, WriteValues, compare, compare_first_write, compare_read,
+    Against, Carried, Compared, WriteValues, compare, compare_first_write, compare_read,
     compare_refresh, compare_write, has_same_letters, is_proven_equal, is_respelled,
     settles_after_create,
 };
 pub(crate) use findings::Difference;
 pub(crate) use followers::Followers;
-pub(crate) use half_applied::{mark_configured, unite_subsets};
+pub(crate) use half_applied::{mark_configured, mark_unremoved, unite_subsets};
 pub(crate) use import::{
     differs_only_by_import, hide_added, hide_unconfigured, is_unchanged_import, make_configurable,
     record_imported_defaults, reduce_to_managed_part, unconfigured_changes, unconfigured_secrets,
 };
 pub(crate) use lowered::replace_lowered;
 pub(crate) use memory::{Memory, typed};
-pub(crate) use restore::{restore_blanked, restore_filled};
+pub(crate) use restore::restore_blanked;
 pub(crate) use secrets::{
     drop_masks, expect_new_secrets, forget_at, forget_unread, is_unread, keep_secrets,
     renew_secrets, restore_unknown_secrets, without_write_only,

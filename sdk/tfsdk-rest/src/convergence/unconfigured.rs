@@ -1,5 +1,5 @@
-//! Finds the unconfigured arguments that a write has changed, by comparing the reads before and after it. The caller
-//! warns of them. This covers the writes for which `unplanned` has no prior or no new state to go by: the first write
+//! Finds the unconfigured arguments that a write has reset, by comparing the reads before and after it.
+//! This covers the writes for which `unplanned` has no prior or no new state to go by: the first write
 //! of a singleton, an adoption, a reset on destroy, and an update that fails.
 //!
 //! ```text
@@ -8,13 +8,10 @@
 //! read after       {"title": "New", "slug": "new", "retention": 30}     retention is reset; slug only follows the title
 //! ```
 
-use super::losses::changes_by_itself;
-use super::unplanned::{Unplanned, counterparts, has_alternative, is_compared};
-use crate::declaration::{Attribute, Equality, Kind};
-use crate::value::changes::value_changed;
+use super::unplanned::{Resets, Unplanned, counterparts, has_alternative, is_compared};
+use crate::declaration::{Attribute, Kind};
 use crate::value::followers::Changes;
-use crate::value::secrets::may_be_secret;
-use crate::value::{elements, is_empty, is_zero, member, untyped};
+use crate::value::{elements, is_empty, is_zero, member};
 use crate::wire::request::address;
 use crate::wire::request::is_of_another_variant;
 use tfsdk::Value;
@@ -26,6 +23,7 @@ pub(crate) fn find(
     wanted: &Value,
     before: &Value,
     after: &Value,
+    resets: &Resets,
 ) -> Unplanned {
     let mut configured = wanted.clone();
     if let Some(values) = configured.as_object_mut() {
@@ -33,6 +31,7 @@ pub(crate) fn find(
         values.retain(|_, value| !value.is_unknown());
     }
     let mut search = Search {
+        resets,
         planned: Changes::of(attributes, &configured, before),
         found: Unplanned::new(),
     };
@@ -74,14 +73,15 @@ impl Sides<'_> {
     }
 }
 
-struct Search {
+struct Search<'a> {
+    resets: &'a Resets,
     /// The old values of the configured arguments that the write changes, from which the server may have derived
     /// others.
     planned: Changes,
     found: Unplanned,
 }
 
-impl Search {
+impl Search<'_> {
     /// Compares `attribute` in `object`, to which the attributes `outer` lead.
     fn member(
         &mut self,
@@ -130,7 +130,7 @@ impl Search {
             ) => {
                 self.elements(chain, element_kind, sides);
             }
-            _ if !sides.is_configured() && self.is_reset(chain[chain.len() - 1], sides) => {
+            _ if !sides.is_configured() && self.is_reset(chain, sides) => {
                 self.found.insert(address(chain));
             }
             _ => {}
@@ -157,18 +157,10 @@ impl Search {
         }
     }
 
-    /// Whether the change of an unconfigured value is worth a warning. A `retention` that was 365 and is 30 is. A slug
-    /// that follows a new title is not, nor is a salted hash, a timestamp, or another order of the same elements.
-    fn is_reset(&self, attribute: &Attribute, Sides { before, after, .. }: Sides<'_>) -> bool {
-        if is_zero(after) {
-            return !is_zero(before);
-        }
-        let differs_by = |equality| value_changed(&attribute.kind, equality, before, after);
-        let [old_json, new_json] =
-            [before, after].map(|value| untyped::json(value).unwrap_or_default());
-        let is_derived = may_be_secret(attribute)
-            || self.planned.tie_of(attribute, before).is_some()
-            || changes_by_itself(attribute.name, &old_json, &new_json);
-        differs_by(attribute.sameness()) && differs_by(Equality::Unordered) && !is_derived
+    /// A slug that follows a new title was not reset, unless it is emptied.
+    fn is_reset(&self, chain: &[&Attribute], Sides { before, after, .. }: Sides<'_>) -> bool {
+        let tie = self.planned.tie_of(chain[chain.len() - 1], before);
+        let is_derived = tie.is_some() && !is_zero(after);
+        !is_derived && self.resets.is_reset(chain, before, after)
     }
 }

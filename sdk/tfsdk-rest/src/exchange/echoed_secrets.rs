@@ -11,6 +11,7 @@ use crate::wire::request::Content;
 use std::collections::BTreeSet;
 use tfsdk::Diagnostics;
 use tfsdk::value::json::Json;
+use tfsdk_conventions::stamp;
 
 impl Exchange<'_> {
     /// Records the unconfigured secrets in `body`.
@@ -27,7 +28,7 @@ impl Exchange<'_> {
     }
 
     /// A value reads as before once it is sent back. A hash does not, because the server hashes it again.
-    pub(crate) fn warn_of_rehashed(&self, diagnostics: &mut Diagnostics) {
+    pub(crate) fn report_rehashed(&self, diagnostics: &mut Diagnostics) {
         let echoed = std::mem::take(&mut self.pre_read().sent_back.secrets);
         // Another request may have renewed the secret on purpose.
         let is_only_write = self.ledger().entries().len() == 1;
@@ -45,10 +46,8 @@ impl Exchange<'_> {
                  returns a hash or a mask, that has replaced the secret: set it again."
             ))
             .for_maintainer("if reads do not return the secret itself, mark it as never read in the mapping.");
-            diagnostics.warning(
-                format!("The update may have overwritten a secret: `{name}`"),
-                failure.to_string(),
-            );
+            let summary = format!("The update may have overwritten a secret: `{name}`");
+            self.report_wrong_result(summary, failure, diagnostics);
         }
     }
 }
@@ -58,7 +57,9 @@ fn plain_secrets(json: &Json) -> BTreeSet<(String, String)> {
     let mut found = BTreeSet::new();
     embedded::walk("", json, &mut |name, value| {
         let text = value.as_str().unwrap_or_default();
-        if !text.is_empty() && mask::is_secret_name(name) && !mask::stands_in(name, text) {
+        // Every write renews a `concurrency_token`.
+        let is_secret = mask::is_secret_name(name) && !stamp::is_version(name);
+        if is_secret && !text.is_empty() && !mask::stands_in(name, text) {
             found.insert((name.to_owned(), text.to_owned()));
         }
     });

@@ -1,7 +1,9 @@
-//! Looks up the safeguards of the type whose requests an exchange sends.
+//! Looks up the safeguards of the type whose requests an exchange sends, and whether a wrong result fails its RPC.
 
 use super::Exchange;
 use crate::declaration::Safeguard;
+use crate::failure::{Failure, Warning};
+use tfsdk::Diagnostics;
 
 impl Exchange<'_> {
     pub(crate) fn safeguards(&self) -> &'static [Safeguard] {
@@ -22,5 +24,19 @@ impl Exchange<'_> {
 
     pub(crate) fn has(&self, safeguard: Safeguard) -> bool {
         self.safeguards().contains(&safeguard)
+    }
+
+    /// Fails the RPC for the result of an accepted write. The live test judges results itself, and gets a warning.
+    pub(crate) fn report_wrong_result(
+        &self,
+        summary: impl Into<String>,
+        failure: Failure,
+        diagnostics: &mut Diagnostics,
+    ) {
+        if self.client.is_inspected() {
+            Warning::Waived.report(summary, failure.to_string(), diagnostics);
+        } else {
+            failure.report(summary, diagnostics);
+        }
     }
 }

@@ -18,7 +18,7 @@ pub(crate) enum Warning {
     Unfinished,
     /// A plan finds the object with a status such as `failed`, or an ephemeral value has expired when it is opened.
     Unusable,
-    /// A plan destroys or resets something, and its diff does not make that clear.
+    /// An apply destroys, resets or overwrites something, and its diff does not make that clear.
     PlannedLoss,
     /// The configuration has changed a value that no request can send and no read can check.
     StateOnly,
@@ -26,8 +26,10 @@ pub(crate) enum Warning {
     Gone,
     /// A read has not returned everything: a list is incomplete, or an object was not refreshed.
     IncompleteRead,
-    /// A response has a value that the provider cannot decode, and reads as null.
+    /// A response lacks a documented property, or has a value that the provider cannot decode.
     UnreadableValue,
+    /// The API has added elements to a configured list.
+    AddedElements,
     /// A create has taken an existing object, as the mapping allows.
     Adopted,
     /// Something remains in the API that Terraform does not manage.

@@ -1,6 +1,6 @@
 //! Values that the server rewrites, and whether they still mean the same. The provider's rules have no part in this table.
 
-use super::server::{Behaviour, Object};
+use super::server::Object;
 use serde_json::{Value as Json, json};
 
 /// The property that has them.
@@ -16,14 +16,16 @@ pub struct Rewrite {
 }
 
 impl Rewrite {
-    /// Whether it is a document in which only the order or the letter case has changed.
-    pub fn is_normalised(self) -> bool {
-        [r#"["deny","allow"]"#, r#"{"user":"Ann"}"#].contains(&self.sent)
-    }
-
-    /// Whether the server shows a value that is not the sent one, and no mask or addition.
+    /// Whether the server shows a value that is not the sent one, and no mask. In a document, it may also change the order
+    /// or the letter case, or add a key.
     pub fn is_contradiction(self) -> bool {
-        !self.is_normalised() && ![r#"{"a":1}"#, "plain"].contains(&self.sent)
+        let accepted = [
+            r#"["deny","allow"]"#,
+            r#"{"user":"Ann"}"#,
+            r#"{"a":1}"#,
+            "plain",
+        ];
+        !accepted.contains(&self.sent)
     }
 }
 
@@ -65,21 +67,6 @@ pub const REWRITES: [Rewrite; 18] = [
 
 pub fn rewrite_of(sent: &Json) -> Option<Rewrite> {
     REWRITES.into_iter().find(|one| *sent == one.sent)
-}
-
-/// The collections that a server may complete or rearrange.
-pub const COLLECTIONS: [&str; 3] = ["tags", "rules", "labels"];
-
-/// Whether the server stores this configured collection with another key or in another order.
-pub fn is_rearranged(server: Behaviour, name: &str, configured: &Json) -> bool {
-    match configured {
-        Json::Object(_) => name == "labels" && server.fills && configured["system"].is_null(),
-        Json::Array(all) => {
-            let key = |one: &Json| one.get("port").unwrap_or(one).to_string();
-            server.reorders && !all.is_sorted_by_key(key)
-        }
-        _ => false,
-    }
 }
 
 /// Rewrites the grade, and expands the reference. Its link counts before its id.

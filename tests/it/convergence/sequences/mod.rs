@@ -358,8 +358,6 @@ async fn run_sequence(
         refresh,
         saved: 0,
         is_imported: false,
-        is_unwritten: false,
-        rearranged: Vec::new(),
         excused: RefCell::default(),
     };
     run.create_siblings().await;

@@ -1,7 +1,7 @@
 //! One sequence in progress, and what must hold for each of its plans and applies.
 
-use super::meanings::{COLLECTIONS, SHELF, is_rearranged};
-use super::server::{Object, Server, UNDOCUMENTED, without_zeros};
+use super::meanings::SHELF;
+use super::server::{Object, Omitted, Server, UNDOCUMENTED, without_zeros};
 use crate::convergence::{WIDGET, expect_no_drift, snapshot};
 use crate::random::known_failures::Known;
 use crate::sweep::stops::StopLog;
@@ -26,7 +26,7 @@ pub fn foreign() -> Object {
         .clone()
 }
 
-/// The top-level properties that a warning is about: that of its path, or else those that its first sentence quotes.
+/// The top-level properties that a diagnostic is about: that of its path, or else those that its first sentence quotes.
 pub fn subjects(warning: &Message) -> impl Iterator<Item = &str> {
     let sentence = warning.detail.split(". ").next().unwrap_or_default();
     let paths = match warning.path.as_str() {
@@ -48,10 +48,6 @@ pub struct Run<'a> {
     /// How many plans have taken the widget from the list.
     pub saved: usize,
     pub is_imported: bool,
-    /// Since the import, or a write whose response was lost.
-    pub is_unwritten: bool,
-    /// The collections of the object about which there has been a warning.
-    pub rearranged: Vec<&'static str>,
     /// The known failures that have occurred.
     pub excused: RefCell<BTreeSet<Known>>,
 }
@@ -111,21 +107,15 @@ impl Run<'_> {
         }
     }
 
-    /// Whenever the server differs from the configuration, the plan has a diff or a warning.
+    /// Whenever the server differs from the configuration, the plan has a diff.
     pub async fn plan(&mut self) -> Plan {
         self.refresh_siblings().await;
         let reads = self.server().reads;
         let plan = self.core.plan(WIDGET, self.config.clone()).await.unwrap();
         let is_unread = plan.action != Action::Create && self.server().reads == reads;
         self.saved += usize::from(is_unread);
-        if plan.action == Action::NoOp && plan.warnings.is_empty() {
+        if plan.action == Action::NoOp {
             self.check_server();
-            let behaviour = self.server().behaviour;
-            assert!(
-                !is_rearranged(behaviour, "labels", &self.config["labels"])
-                    || self.rearranged.contains(&"labels"),
-                "other `labels` have passed in silence"
-            );
         }
         plan
     }
@@ -134,65 +124,63 @@ impl Run<'_> {
     pub async fn apply(&mut self, plan: &Plan) -> Result<Vec<Message>, Failure> {
         let before = (plan.action == Action::Update).then(|| self.stored());
         let result = self.apply_unchecked(plan).await;
-        if let (Some(before), Ok(warnings)) = (before, &result) {
-            self.check_changes(plan, &before, warnings);
+        if let (Some(before), Ok(errors)) = (before, &result) {
+            self.check_changes(plan, &before, errors);
         }
         result
     }
 
-    /// Notes the warnings that later plans rely on, and returns the others. Those include the errors for a value that
-    /// the server has kept against the plan, which the callers judge.
+    /// No apply may warn. Returns the errors for the values that the server has kept or lost against the plan, which the
+    /// callers judge.
     pub async fn apply_unchecked(&mut self, plan: &Plan) -> Result<Vec<Message>, Failure> {
         let applied = self.core.apply_plan(plan, self.config.clone()).await;
-        let is_tolerated = |one: &Message| !one.is_error || self.is_of_kept_value(one);
-        let mut warnings = match applied {
-            Err(Failure::Errors(all)) if all.iter().all(is_tolerated) => all,
-            result => result?,
+        let is_expected = |error: &Message| {
+            error.is_error && (self.is_of_kept_value(plan, error) || self.is_of_lost_value(error))
         };
-        self.take_collection_warnings(plan.action, &mut warnings);
-        Ok(warnings)
-    }
-
-    /// Whether `error` says that a value is still there which the server chooses or fills in.
-    fn is_of_kept_value(&self, error: &Message) -> bool {
-        let is_filled = self.is_unwritten && self.server().behaviour.fills;
-        error.summary == "The API did not store a value as planned"
-            && subjects(error).all(|name| {
-                (CHOSEN.contains(&name) && self.config[name].is_null())
-                    || (is_filled && ["labels", "rules"].contains(&name))
-            })
-    }
-
-    /// Leaves a warning of a similar collection in place unless the server has rearranged that.
-    fn take_collection_warnings(&mut self, action: Action, warnings: &mut Vec<Message>) {
-        if !matches!(action, Action::NoOp | Action::Update) {
-            self.rearranged.clear();
-        }
-        let behaviour = self.server().behaviour;
-        for name in COLLECTIONS {
-            let is_about = |one: &Message| subjects(one).any(|own| own == name);
-            if warnings.iter().any(is_about) {
-                self.rearranged.push(name);
-            }
-            let is_shuffled = behaviour.shuffles && self.config[name].get(1).is_some();
-            if is_shuffled || is_rearranged(behaviour, name, &self.config[name]) {
-                warnings.retain(|one| !is_about(one) || !one.summary.contains("similar"));
-            }
-            // Until the provider has seen a list shuffled, another order in the first read may be someone else's.
-            if is_shuffled {
-                let reordered = format!("`{name}` has changed");
-                warnings.retain(|warning| !warning.summary.starts_with(&reordered));
+        match applied {
+            Err(Failure::Errors(errors)) if errors.iter().all(is_expected) => Ok(errors),
+            Err(failure) => Err(failure),
+            Ok(warnings) => {
+                assert_eq!(warnings, []);
+                Ok(Vec::new())
             }
         }
     }
 
-    fn check_changes(&self, plan: &Plan, before: &Json, warnings: &[Message]) {
+    /// Whether `error` is about a value that `plan` removes, and that the server chooses or fills in again.
+    fn is_of_kept_value(&self, plan: &Plan, error: &Message) -> bool {
+        let is_removed = |name: &str| {
+            let prior = to_json(plan.prior.member(name));
+            match name {
+                "labels" => prior.contains("system") && self.config[name]["system"].is_null(),
+                "rules" => prior.contains("automatic"),
+                _ => CHOSEN.contains(&name) && self.config[name].is_null(),
+            }
+        };
+        let summaries = [
+            "The API did not store a value as planned",
+            "The API kept removed keys",
+        ];
+        summaries.contains(&error.summary.as_str()) && subjects(error).all(is_removed)
+    }
+
+    /// Whether `error` is about an unconfigured value, on a server that resets what a request omits.
+    fn is_of_lost_value(&self, error: &Message) -> bool {
+        let is_unconfigured = |name: &str| {
+            (name == UNDOCUMENTED || CHOSEN.contains(&name)) && self.config[name].is_null()
+        };
+        self.server().behaviour.omitted == Omitted::Resets
+            && error.summary.ends_with("although the plan did not show it")
+            && subjects(error).all(is_unconfigured)
+    }
+
+    fn check_changes(&self, plan: &Plan, before: &Json, errors: &[Message]) {
         let (after, intended) = (self.stored(), self.intended());
         let names = [before, &after]
             .into_iter()
             .flat_map(|widget| widget.as_object().unwrap().keys());
         for name in names {
-            let is_named = warnings.iter().flat_map(subjects).any(|one| one == name);
+            let is_named = errors.iter().flat_map(subjects).any(|named| named == name);
             let [was, is, meant] =
                 [before, &after, &intended].map(|widget| self.comparable(name, &widget[name]));
             let is_removed =
@@ -229,39 +217,19 @@ impl Run<'_> {
             );
             assert!(
                 !is_removed || is == meant || is_named,
-                "`{name}` was kept without a warning"
+                "`{name}` was kept without an error"
             );
         }
     }
 
     pub async fn converge(&mut self) -> Action {
         let plan = self.plan().await;
-        let mut warnings = self.apply(&plan).await.unwrap();
-        // The error for a value that the server has kept says to apply again if that is its default.
-        if warnings.iter().any(|one| one.is_error) {
+        let errors = self.apply(&plan).await.unwrap();
+        if !errors.is_empty() {
+            self.configure_kept_values(&errors);
             let again = self.plan().await;
-            warnings.extend(self.apply(&again).await.unwrap());
-            self.configure_filled_rules(&warnings);
+            assert_eq!(self.apply(&again).await.unwrap(), []);
         }
-        // `check_changes` has judged these.
-        warnings.retain(|one| {
-            let mut unset = CHOSEN
-                .into_iter()
-                .chain([UNDOCUMENTED])
-                .filter(|name| self.config[name].is_null());
-            !unset.any(|name| subjects(one).any(|own| own == name))
-        });
-        warnings.retain(|warning| {
-            let is_restored = warning.summary.ends_with("again")
-                && subjects(warning).all(|name| CHOSEN.contains(&name));
-            !(is_restored && self.excuses(Known::WarnsOfReset))
-        });
-        warnings.retain(|one| {
-            let is_of_filled = subjects(one).any(|name| ["labels", "rules"].contains(&name));
-            !(is_of_filled && self.is_unwritten && self.excuses(Known::WarnsOfFilled))
-        });
-        assert_eq!(warnings, []);
-        self.is_unwritten &= plan.action == Action::NoOp;
         self.is_imported &= matches!(plan.action, Action::NoOp | Action::Update);
         let applied = snapshot(&self.core, WIDGET);
         let next = self.plan().await;
@@ -281,13 +249,23 @@ impl Run<'_> {
         plan.action
     }
 
-    /// Follows the advice of an error for a description that the server fills in again after each removal.
-    fn configure_filled_rules(&mut self, messages: &[Message]) {
-        let is_of_rules = |one: &Message| one.is_error && subjects(one).eq(["rules"]);
-        if messages.iter().any(is_of_rules) && self.excuses(Known::WarnsOfFilled) {
-            let rules = self.config["rules"].as_array_mut().into_iter().flatten();
-            for rule in rules.filter(|rule| rule["description"].is_null()) {
-                rule["description"] = json!("automatic");
+    /// Follows the advice of the errors for values that the server sets again after each removal.
+    fn configure_kept_values(&mut self, errors: &[Message]) {
+        let stored = self.stored();
+        for name in errors.iter().flat_map(subjects) {
+            match name {
+                "labels" => self.config[name]["system"] = json!("yes"),
+                "rules" => {
+                    let rules = self.config[name].as_array_mut().into_iter().flatten();
+                    for rule in rules.filter(|rule| rule["description"].is_null()) {
+                        rule["description"] = json!("automatic");
+                    }
+                }
+                SHELF if stored[name].is_object() => {
+                    self.config[name] = json!({"id": stored[name]["id"]});
+                }
+                UNDOCUMENTED => {}
+                _ => self.config[name] = stored[name].clone(),
             }
         }
     }

@@ -152,11 +152,10 @@ impl Run<'_> {
             let text = failure.to_string();
             assert!(text.contains(&format!("`{name}")), "{text}");
             assert!(!text.contains("Nothing was changed") || self.stored() == theirs);
-            self.is_unwritten = true;
         }
     }
 
-    /// A value of another meaning is configured for one apply, which must name it.
+    /// A value of another meaning is configured for one apply, which must fail if that contradicts its plan.
     async fn rewrite(&mut self, one: Rewrite) {
         self.config[GRADE] = json!(one.sent);
         if one.keeps_meaning {
@@ -166,17 +165,7 @@ impl Run<'_> {
         let messages = about(GRADE, self.apply(&plan).await);
         let has_error = messages.iter().any(|message| message.is_error);
         assert_eq!(has_error, one.is_contradiction(), "{one:?}: {messages:?}");
-        assert!(
-            !messages.is_empty() || one.is_normalised(),
-            "{one:?} has passed in silence"
-        );
-        self.note_failed_write();
         self.config[GRADE] = json!("kept");
-    }
-
-    /// `apply` does not see the warnings that come with an error, and the server adds its labels in any case.
-    fn note_failed_write(&mut self) {
-        self.rearranged.push("labels");
     }
 
     /// For `ignore_changes`, Terraform puts the value of the state into the configuration.
@@ -196,8 +185,6 @@ impl Run<'_> {
             "the ignored `{name}` was changed"
         );
         self.config[name] = configured;
-        // The values that the server had filled in were configured, as they are after an import.
-        self.is_unwritten = true;
     }
 
     /// Also the refresh after the apply may lag.
@@ -245,7 +232,6 @@ impl Run<'_> {
                 has_stopped || text.contains("the worker has died"),
                 "{text}"
             );
-            self.is_unwritten = true;
             self.restore_filled();
         }
         self.server().loses_response = false;
@@ -257,7 +243,6 @@ impl Run<'_> {
         let messages = about(name, self.apply(&plan).await);
         assert!(messages.iter().any(|one| one.is_error), "{messages:?}");
         assert!(!messages.iter().any(|one| one.detail.contains(value)));
-        self.note_failed_write();
         // A create that has failed taints its object.
         assert_eq!(self.plan().await.action, plan.action);
         self.is_imported &= plan.action == Action::Update;
@@ -282,8 +267,7 @@ impl Run<'_> {
                 self.config[name] = value.clone();
             }
         }
-        (self.is_imported, self.is_unwritten) = (true, true);
-        self.rearranged.clear();
+        self.is_imported = true;
     }
 
     async fn refused_create(&mut self, name: &str) {

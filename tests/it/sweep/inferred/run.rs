@@ -155,9 +155,7 @@ impl Run<'_> {
         })?;
         self.api.state().intrude(&self.unoffered);
         let theirs = self.api.state().values(&self.unoffered);
-        let mut warnings = self.core.apply_plan(&plan, config.clone()).await?;
-        // A plan shows the creator as unchanged, so another one is reported.
-        warnings.retain(|warning| !warning.to_string().contains("value for `created_by`"));
+        let warnings = self.core.apply_plan(&plan, config.clone()).await?;
         self.judge_server()?;
         for (address, value) in self.api.state().values(&self.unoffered) {
             let before = theirs.get(&address).unwrap_or(&Json::Null);

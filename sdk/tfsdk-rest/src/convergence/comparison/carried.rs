@@ -10,8 +10,7 @@
 //! it inherits from the values around it.
 
 use super::Comparison;
-use super::node::{Keys, Node, Role, Step};
-use crate::convergence::memory::Fact;
+use super::node::{Node, Role, Step};
 use crate::convergence::stale::stale_members;
 use crate::declaration::Kind;
 use std::collections::BTreeSet;
@@ -55,31 +54,32 @@ impl Carried {
 }
 
 impl Comparison<'_> {
-    /// Whether this update has made the server derive a new value for an unconfigured argument, such as a slug for a
-    /// new name. That needs proof that nobody else had changed the argument. The server must also have filled in the
-    /// previous value, unless it is a secret such as the hash of a password.
-    pub(super) fn is_derived_in_update(&self, node: &Node<'_>, keys: &Keys) -> bool {
-        let Carried::Update { intact, .. } = self.carried else {
-            return false;
-        };
+    /// Whether a read before the update showed the top-level attribute around `node` as in the prior state.
+    pub(super) fn was_intact(&self, node: &Node<'_>) -> bool {
+        let name = node.outermost().name;
+        matches!(self.carried, Carried::Update { intact, .. } if intact.contains(name))
+    }
+
+    /// Whether someone else had changed that attribute before the update.
+    pub(super) fn is_contested(&self, node: &Node<'_>) -> bool {
+        let name = node.outermost().name;
+        matches!(self.carried, Carried::Update { contested, .. } if contested.contains(name))
+    }
+
+    /// Whether this update has made the server fill in an unconfigured argument, such as a slug for a new name, or an
+    /// `edited_by`. That needs proof that nobody else had changed the argument.
+    pub(super) fn is_derived_in_update(&self, node: &Node<'_>) -> bool {
         // The node for the elements that the server has added to a list has no configuration, even if the list has.
         let is_unset_in_terraform =
             node.config.is_null() && node.prior.is_null() && node.role != Role::ExtraElements;
-        if !is_unset_in_terraform || !intact.contains(node.outermost().name) {
-            return false;
-        }
-        // `keys.old` finds the value in the memory from before this write, which may have moved it in a list.
-        let filled = self.memory.filled(&keys.old, node.kind);
-        let was_filled_in = filled.is_some_and(|value| !node.is_zero(&value));
-        let is_secret = self.memory.has(&keys.old, Fact::Digest) || node.within.sensitive;
-        was_filled_in || is_secret
+        is_unset_in_terraform && self.was_intact(node)
     }
 
     /// Whether the write did not send `node`, a member of an object or an entry of a map. Always false for a create.
     pub(super) fn omits(&self, node: &Node<'_>) -> bool {
-        let Carried::Update { contested, .. } = self.carried else {
+        if matches!(self.carried, Carried::Everything) {
             return false;
-        };
+        }
         let Some((parent, _)) = node.parent else {
             return false;
         };
@@ -87,8 +87,7 @@ impl Comparison<'_> {
         // has added the element around it.
         let is_in_new_element =
             parent.within.list && parent.prior.is_null() && !parent.config.is_null();
-        let is_contested = contested.contains(node.outermost().name);
-        if is_contested && node.config.is_null() && !is_in_new_element {
+        if self.is_contested(node) && node.config.is_null() && !is_in_new_element {
             return true;
         }
         let is_top_level = parent.parent.is_none();

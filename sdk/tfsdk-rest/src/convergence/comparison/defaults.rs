@@ -58,8 +58,8 @@ impl Comparison<'_> {
         node.attribute.presence == Presence::OptionalComputed && !is_filled_in()
     }
 
-    /// Marks an unconfigured subset or map that the state gets as the server has it. If it is configured later, the
-    /// update must not take the server's own members or entries for ones that the practitioner has removed.
+    /// Marks an unconfigured subset that the state gets as the server has it. If it is configured later, the
+    /// update must not take the server's own members for ones that the practitioner has removed.
     /// A *subset* is a JSON document of which only the configured members count.
     fn learn_chosen(&mut self, node: &Node<'_>, keys: &Keys) {
         // Unless the state's value was configured earlier, it has come from the server.
@@ -67,11 +67,6 @@ impl Comparison<'_> {
             node.prior.is_null() || self.memory.has_read_subset(node.attribute, &keys.old);
         if node.equality == Equality::Subset && was_read {
             self.result.learned.mark(&keys.new, Fact::Read);
-        }
-        // `Unexplained` says that the server may have set these entries: it may add them again to a configured map.
-        let has_entries = node.stored.as_map().is_some_and(|map| !map.is_empty());
-        if node.attribute.presence == Presence::OptionalComputed && has_entries {
-            self.result.learned.mark(&keys.new, Fact::Unexplained);
         }
     }
 
@@ -94,7 +89,8 @@ impl Comparison<'_> {
         let default = if is_needed && shows_default(parent, node) {
             Some(node.stored.clone())
         } else {
-            self.memory.value(&keys.old, Fact::Default, node.kind)
+            let known = self.memory.value(&keys.old, Fact::Default, node.kind);
+            known.filter(|default| !self.follows_updates(node, keys, default))
         };
         // A default that the declaration has already needs no record.
         if let Some(default) = default
@@ -102,6 +98,18 @@ impl Comparison<'_> {
         {
             self.result.learned.set(&keys.new, Fact::Default, &default);
         }
+    }
+
+    /// Whether this update has moved the unconfigured value elsewhere than to its supposed `default`. The server then
+    /// derives it, as it does a `word_count`, and its first value was no default.
+    fn follows_updates(&self, node: &Node<'_>, keys: &Keys, default: &Value) -> bool {
+        let is_left_alone = node.config.is_null() && node.expected == node.prior;
+        let is_scalar = matches!(node.stored, Value::String(_) | Value::Number(_));
+        let has_moved = is_scalar
+            && !is_zero(node.stored)
+            && node.stored != default
+            && *node.stored != self.stored_before(node, keys);
+        is_left_alone && has_moved && self.was_intact(node)
     }
 
     /// Records that the server has turned off an unconfigured flag whose default is true, so that plans do not turn it

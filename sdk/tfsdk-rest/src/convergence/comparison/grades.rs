@@ -7,7 +7,7 @@
 //! an earlier write has shown this rewrite      Equal
 //! the response lacks a secret                  Equal, unless earlier responses had it
 //! a list is known to be reordered              Rearranged
-//! the server has kept a removed value          that of a *survivor*: Different, unless the server may have set it
+//! the server has kept a removed value          Different, whoever has set it
 //! none of these                                that of the values, such as Equal for "Tea " and "Tea"
 //! ```
 //!
@@ -17,11 +17,14 @@
 
 use super::Comparison;
 use super::node::{Keys, Node, Role};
+use super::spelling::includes;
 use super::tolerance::WrittenValue;
 use super::unapplied::{ignores_tag, keeps_removed_attribute};
 use crate::convergence::is_unread;
 use crate::convergence::memory::Fact;
-use crate::value::{Resemblance, is_empty};
+use crate::declaration::Equality;
+use crate::value::{Resemblance, View, elements, equal, is_empty};
+use tfsdk::Value;
 
 impl Comparison<'_> {
     /// The first rule that applies gives the grade.
@@ -34,14 +37,13 @@ impl Comparison<'_> {
             return self.grade_extra_elements(node, keys);
         }
         if self.keeps_removed_key(node, keys) {
-            return self.grade_survivor(node, keys);
+            return Resemblance::Different;
         }
-        if self.is_back_at_default(node, keys) || self.is_known_rewrite(node, keys) {
-            return Resemblance::Equal;
-        }
-        // Any value may be or contain a survivor. This is `Different` unless the comparison accepts survivors.
-        let as_survivor = self.grade_survivor(node, keys);
-        if as_survivor == Resemblance::Equal || is_imported_create_only_secret(node) {
+        let is_accepted_rewrite = self.is_known_rewrite(node, keys) && !self.has_additions(keys);
+        if is_accepted_rewrite
+            || self.is_back_at_default(node, keys)
+            || is_imported_create_only_secret(node)
+        {
             return Resemblance::Equal;
         }
         if may_be_withheld(node) {
@@ -53,9 +55,36 @@ impl Comparison<'_> {
         // The server has ignored the change, but a comparison of the values alone would accept them. A tag is a
         // discriminator, as in the variant `{"type": "cash"}`, which has no other value to compare.
         if keeps_removed_attribute(node) || ignores_tag(node) {
-            return as_survivor;
+            return Resemblance::Different;
         }
-        self.grade_values(node, keys).max(as_survivor)
+        self.grade_values(node, keys)
+    }
+
+    /// Grades the stored objects of a list that pair with no configured one. In this `node`, `stored` has only those,
+    /// and `prior` has only the objects that the write removed.
+    fn grade_extra_elements(&self, node: &Node<'_>, keys: &Keys) -> Resemblance {
+        let mut accepted_before = Value::Null;
+        if !self.has_additions(keys) {
+            if self.is_known_rewrite(node, keys) {
+                return Resemblance::Equal;
+            }
+            let recorded = self.memory.value(&keys.old, Fact::Stored, node.kind);
+            accepted_before = recorded.unwrap_or_default();
+        }
+        let kind = node.element_kind();
+        let grade = |extra: &Value| {
+            let is_same = |known| equal(kind, Equality::Exact, known, extra, View::Returned);
+            let resembles = |removed| includes(extra, removed);
+            if elements(&accepted_before).iter().any(is_same) {
+                Resemblance::Equal
+            } else if elements(node.prior).iter().any(resembles) {
+                Resemblance::Different
+            } else {
+                Resemblance::Extended
+            }
+        };
+        let worst = elements(node.stored).iter().map(grade).min();
+        worst.unwrap_or(Resemblance::Equal)
     }
 
     /// Whether the server itself accounts for a value that the write did not send. Any other may be someone else's change.
@@ -66,7 +95,7 @@ impl Comparison<'_> {
             || self.is_known_rewrite(node, keys)
             || self.is_back_at_default(node, keys)
             || self.was_in_filled_map(node)
-            || self.is_derived_in_update(node, keys)
+            || self.is_derived_in_update(node)
     }
 
     /// Whether no earlier response has shown the value. One that was shown and is now missing has been lost.
@@ -88,7 +117,6 @@ impl Comparison<'_> {
         if !may_be_reordered || !node.stored_has_elements_of(node.config) {
             return None;
         }
-        // The earlier write of the same list has warned.
         if is_unordered && node.config == node.prior {
             return Some(Resemblance::Equal);
         }
@@ -100,7 +128,8 @@ impl Comparison<'_> {
         let stored_before = self.stored_before(node, keys);
         let mut written = WrittenValue::of(node, &stored_before);
         // A list is always replaced whole, even by a partial update.
-        written.may_merge = self.carried.is_partial() && !node.within.list;
+        written.may_merge =
+            self.carried.is_partial() && !node.within.list && !self.was_intact(node);
 
         // Many servers list the unset keys of a document as null, which is no change.
         let without_nulls = self.without_added_nulls(node);
@@ -108,14 +137,6 @@ impl Comparison<'_> {
             && !node.config.is_null()
         {
             written.stored = stored;
-        }
-        // If the server has added elements (`Fact::Added`), the prior state has those too. Only the memory then has
-        // what the last write sent.
-        let recorded = self.memory.value(&keys.old, Fact::Sent, node.kind);
-        if let Some(sent_before) = &recorded
-            && self.memory.has(&keys.old, Fact::Added)
-        {
-            written.sent_before = sent_before;
         }
         written.grade(node.attribute, node.kind)
     }

@@ -26,13 +26,10 @@ impl Comparison<'_> {
         if is_list && (!node.is_ordered() || is_reordered(sent, node.stored)) {
             self.learn(node, Fact::Unordered);
         }
-        // A repeated rewrite is no more proven than the first, so its marks stay. Only `Added` ends when a write has
-        // sent the list: the server has then shown that it insists on the added elements.
+        // A repeated rewrite is no more proven than the first, so its marks stay.
         self.keep_if_repeated(node, keys, Fact::Similar);
         self.keep_if_repeated(node, keys, Fact::Substituted);
-        if node.within.omitted {
-            self.keep_if_repeated(node, keys, Fact::Added);
-        }
+        self.keep_if_repeated(node, keys, Fact::Added);
         let learned = &mut self.result.learned;
         learned.record(&keys.new, node.kind, sent, node.stored, node.holds_secret());
     }
@@ -44,9 +41,11 @@ impl Comparison<'_> {
         }
     }
 
-    /// Records that the next plan must show added elements, unless the mapping accepts them.
+    /// Records that the next plan must show added elements, unless the mapping accepts them. In a create-only list, only
+    /// a replacement could remove them, and it would end the same way.
     pub(super) fn learn_added(&mut self, node: &Node<'_>, resemblance: Resemblance) {
-        if resemblance == Resemblance::Extended && !node.within.accepts_similar {
+        let can_remove = !node.within.accepts_similar && !node.within.create_only;
+        if resemblance == Resemblance::Extended && can_remove {
             self.learn(node, Fact::Added);
         }
     }
@@ -59,7 +58,7 @@ impl Comparison<'_> {
 
     /// `None` in a read, and where the memory does not apply.
     pub(super) fn keys_to_learn<'n>(&self, node: &'n Node<'_>) -> Option<&'n Keys> {
-        if !self.is_learning() {
+        if !self.is_learning {
             return None;
         }
         node.keys.as_ref()

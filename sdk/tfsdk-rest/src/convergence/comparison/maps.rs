@@ -12,7 +12,6 @@ use super::verdict::Verdict;
 use super::{Against, Comparison};
 use crate::convergence::memory::Fact;
 use crate::declaration::Kind;
-use crate::value::{is_empty, member};
 use std::collections::{BTreeMap, BTreeSet};
 use tfsdk::Value;
 use tfsdk::collect::IntoMap as _;
@@ -30,17 +29,7 @@ enum KeyIn {
 
 impl Comparison<'_> {
     /// Compares a map, and returns it for the state.
-    pub(super) fn map(&mut self, stored: &Entries, node: &Node<'_>) -> Value {
-        let compared = self.entries(stored, node);
-        let is_read_with_memory = self.against == Against::State && node.keys.is_some();
-        if is_read_with_memory && must_show_filled(node.expected, stored, &compared) {
-            // Only the memory hides entries.
-            return self.entries(stored, &node.without_memory());
-        }
-        compared
-    }
-
-    fn entries(&mut self, stored: &Entries, map: &Node<'_>) -> Value {
+    pub(super) fn map(&mut self, stored: &Entries, map: &Node<'_>) -> Value {
         let expected_keys = map.expected.as_map().into_iter().flat_map(BTreeMap::keys);
         let keys = BTreeSet::from_iter(expected_keys.chain(stored.keys()));
         let entries =
@@ -65,8 +54,6 @@ impl Comparison<'_> {
             entry.role = Role::OneSidedEntry;
         }
         entry.within.omitted = self.omits(&entry);
-        // A write records if the entry first came from an import or a refresh, since it may be the server's own.
-        self.learn_unknown_origin(&entry);
         let verdict = self.classify(&entry);
         let is_same = matches!(verdict, Verdict::Same);
         let value = self.resolve(verdict, &entry);
@@ -87,7 +74,7 @@ impl Comparison<'_> {
         let (Kind::Map(_), Value::Map(stored)) = (node.kind, node.stored) else {
             return None;
         };
-        let is_written = self.is_learning() && !node.within.omitted;
+        let is_written = self.is_learning && !node.within.omitted;
         if !is_written && !self.memory.has(&keys.old, Fact::FoldsKeys) {
             return None;
         }
@@ -98,16 +85,6 @@ impl Comparison<'_> {
         let differs = !renamed.iter().copied().eq(stored.keys());
         differs.then(|| Value::map(renamed.into_iter().cloned().zip(stored.values().cloned())))
     }
-}
-
-/// Whether a read must show the filled-in entries that `compared` hides, such as `b` in the second row above: it is the
-/// first to put the map into the `state`, or that has one of them already. Otherwise a configuration of `{"a": "1"}`
-/// would have no diff, although no write has warned of `b`.
-fn must_show_filled(state: &Value, stored: &Entries, compared: &Value) -> bool {
-    let is_hidden = |key: &String| member(compared, key).is_null() && !stored[key].is_null();
-    let has_hidden =
-        |state: &Entries| (stored.keys()).any(|key| state.contains_key(key) && is_hidden(key));
-    !is_empty(compared) && state.as_map().is_none_or(has_hidden)
 }
 
 /// Whether an entry of an argument counts as absent. Many servers list every unset key as null. An inline map, which

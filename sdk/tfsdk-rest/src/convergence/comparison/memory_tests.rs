@@ -26,13 +26,7 @@ fn write(attributes: &'static [Attribute], [config, prior, stored]: [&Value; 3])
         prior,
         stored,
     };
-    compare_write(
-        attributes,
-        &Memory::default(),
-        values,
-        &Carried::Everything,
-        Leniency::Usual,
-    )
+    compare_write(attributes, &Memory::default(), values, &Carried::Everything)
 }
 
 #[test]

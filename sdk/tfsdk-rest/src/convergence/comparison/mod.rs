@@ -22,8 +22,8 @@
 //! | `Different` | `"Tea"` | `"Coffee"` | Drift |
 //! | `Extended` | `[443]` | `[22, 443]` | A warning, and the next plan shows the added element |
 //! | `Similar` | `"main"` | `"refs/heads/main"` | An error, unless the mapping has `equal: similar` |
-//! | `Rearranged` | `[b, a]` | `[a, b]` | No warning. Also the grade of the rewrites that get one warning, such as an added key |
-//! | `Equal` | `"Tea "` | `"Tea"` | No warning |
+//! | `Rearranged` | `[b, a]` | `[a, b]` | Accepted. Also the grade of merged duplicates, and of a key that the server adds |
+//! | `Equal` | `"Tea "` | `"Tea"` | Accepted |
 //!
 //! | Question | Modules |
 //! | --- | --- |
@@ -32,9 +32,9 @@
 //! | Did the write send this value? | `carried` |
 //! | Is a difference after a write acceptable? | `rewrites`, from `grades` by the circumstances, and `tolerance` and `spelling` by the values |
 //! | Does a remaining one contradict the plan? | `significance` |
-//! | Has a removed value stayed, and may it? | `unapplied`, `survivors` |
+//! | Has a removed value stayed? | `unapplied` |
 //! | What does the memory have? | `recall` |
-//! | What does a write add to it? | `learn` for rewrites, `defaults` for unconfigured arguments, `origins` for values that may be the server's |
+//! | What does a write add to it? | `learn` for rewrites, `defaults` for unconfigured arguments |
 
 mod carried;
 mod defaults;
@@ -44,13 +44,11 @@ mod lists;
 mod maps;
 mod node;
 mod objects;
-mod origins;
 mod predicates;
 mod recall;
 mod rewrites;
 mod significance;
 mod spelling;
-mod survivors;
 mod tolerance;
 mod unapplied;
 mod verdict;
@@ -74,15 +72,6 @@ pub(crate) enum Against {
     Plan,
     /// The state before a read.
     State,
-}
-
-/// Which doubtful differences count as normalisations.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Leniency {
-    Usual,
-    /// Also accepts a *survivor*, a removed value that the server keeps, if the server may have set it: one that
-    /// appeared during the last update or, after an import, a nullable one or a string in a map or list element.
-    Survivors,
 }
 
 /// The result of a comparison.
@@ -113,8 +102,8 @@ struct Comparison<'a> {
     against: Against,
     /// The memory before this RPC.
     memory: &'a Memory,
-    /// `None` unless the comparison learns from a write.
-    leniency: Option<Leniency>,
+    /// Whether the comparison follows a write, and builds a new memory.
+    is_learning: bool,
     /// What the write has sent. A read does not use it.
     carried: &'a Carried,
     result: Compared,
@@ -130,7 +119,7 @@ pub(crate) fn compare(
     against: Against,
 ) -> Compared {
     let root = Node::root(expected, stored);
-    Comparison::new(against, &Memory::default(), None).run(attributes, &root)
+    Comparison::new(against, &Memory::default()).run(attributes, &root)
 }
 
 /// Returns the state after a read. A difference from `state` is drift unless `memory` has it as a known rewrite.
@@ -156,7 +145,7 @@ pub(crate) fn compare_refresh(
     if memory.has_values() {
         root = root.with_memory_keys();
     }
-    let mut comparison = Comparison::new(Against::State, memory, None);
+    let mut comparison = Comparison::new(Against::State, memory);
     (comparison.object(attributes, &root), comparison.moves)
 }
 
@@ -166,15 +155,17 @@ pub(crate) fn compare_write(
     memory: &Memory,
     values: WriteValues<'_>,
     carried: &Carried,
-    leniency: Leniency,
 ) -> Compared {
     let root = Node {
         config: values.config,
         prior: values.prior,
         ..Node::root(values.plan, values.stored).with_memory_keys()
     };
-    let mut comparison = Comparison::new(Against::Plan, memory, Some(leniency));
-    comparison.carried = carried;
+    let mut comparison = Comparison {
+        is_learning: true,
+        carried,
+        ..Comparison::new(Against::Plan, memory)
+    };
     // That partial updates blank what they omit is a fact about the server, not one value, so it outlasts the write.
     if memory.blanks_omitted() {
         comparison.result.learned.mark_blanks_omitted();
@@ -188,7 +179,7 @@ pub(crate) fn compare_first_write(
     values: WriteValues<'_>,
 ) -> Compared {
     let (memory, carried) = (Memory::default(), Carried::Everything);
-    compare_write(attributes, &memory, values, &carried, Leniency::Usual)
+    compare_write(attributes, &memory, values, &carried)
 }
 
 /// Whether the server still has the value `prior` of `attribute`. Parts that reads do not return, or that the server
@@ -219,11 +210,11 @@ pub(crate) fn settles_after_create(
 }
 
 impl<'a> Comparison<'a> {
-    fn new(against: Against, memory: &'a Memory, leniency: Option<Leniency>) -> Self {
+    fn new(against: Against, memory: &'a Memory) -> Self {
         Self {
             against,
             memory,
-            leniency,
+            is_learning: false,
             carried: &Carried::Everything,
             result: Compared::default(),
             moves: Moves::default(),
@@ -233,11 +224,6 @@ impl<'a> Comparison<'a> {
     fn run(mut self, attributes: &'static [Attribute], root: &Node<'_>) -> Compared {
         self.result.value = self.object(attributes, root);
         self.result
-    }
-
-    /// Whether the comparison follows a write, and builds a new memory.
-    fn is_learning(&self) -> bool {
-        self.leniency.is_some()
     }
 }
 

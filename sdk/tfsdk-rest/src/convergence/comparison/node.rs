@@ -189,11 +189,6 @@ impl<'a> Node<'a> {
         }
     }
 
-    /// The same pair, compared by the declaration alone.
-    pub(super) fn without_memory(&self) -> Self {
-        self.with_stored(self.stored)
-    }
-
     pub(super) fn element_kind(&self) -> &'static Kind {
         self.kind.element().unwrap_or(self.kind)
     }

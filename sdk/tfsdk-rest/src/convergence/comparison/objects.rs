@@ -27,9 +27,7 @@ impl Comparison<'_> {
         let has_unreturned_variant = expects_unreturned_variant(attributes, node.expected);
         let in_schema = attributes.iter().filter(|attribute| attribute.is_shown());
         Value::object(in_schema.map(|attribute| {
-            let config_if_write = self
-                .is_learning()
-                .then(|| configured(attribute, node.config));
+            let config_if_write = self.is_learning.then(|| configured(attribute, node.config));
             let mut child = node.member(attribute, &stored);
             if is_withheld(attribute, node.expected) {
                 return (attribute.name, self.withheld(child));
@@ -86,7 +84,7 @@ impl Comparison<'_> {
             // configuration has only switched from `size_mb` to the `size_gb` that the server had derived from it.
             let has_changed = child.prior != child.stored;
             let was_source_derived = || self.filled_value(&source).is_some();
-            self.is_learning() && (has_changed || was_source_derived())
+            self.is_learning && (has_changed || was_source_derived())
         })
     }
 
@@ -94,7 +92,7 @@ impl Comparison<'_> {
     fn withheld(&mut self, mut node: Node<'_>) -> Value {
         let attribute = node.attribute;
         let is_left_to_server = node.expected.is_null() && attribute.may_be_computed();
-        let is_written = self.is_learning() && changed(attribute, node.expected, node.prior);
+        let is_written = self.is_learning && changed(attribute, node.expected, node.prior);
         if !is_written || !attribute.returned || is_left_to_server {
             return node.expected.clone();
         }

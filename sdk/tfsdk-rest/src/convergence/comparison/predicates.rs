@@ -77,6 +77,11 @@ impl Node<'_> {
         is_unset && is_link_of_reference(siblings, self.attribute, object.stored)
     }
 
+    /// Whether it is a create-only value of an object that existed before the write, which thus cannot have changed it.
+    pub(super) fn is_fixed(&self) -> bool {
+        self.within.create_only && !self.prior.is_null()
+    }
+
     /// Whether both values have members, entries or elements to compare.
     pub(super) fn has_parts(&self) -> bool {
         let is_list = |value| matches!(value, &Value::List(_) | &Value::Set(_));

@@ -19,6 +19,11 @@ impl Comparison<'_> {
             .has_rewrite(&keys.old, node.kind, node.config, node.stored)
     }
 
+    /// Whether the server has added elements to this list, which plans show as a diff.
+    pub(super) fn has_additions(&self, keys: &Keys) -> bool {
+        self.memory.has(&keys.old, Fact::Added)
+    }
+
     /// Whether a removed value is back at the server's default.
     pub(super) fn is_back_at_default(&self, node: &Node<'_>, keys: &Keys) -> bool {
         let is_removed = node.config.is_null() && !node.prior.is_null();
@@ -56,6 +61,8 @@ impl Comparison<'_> {
     pub(super) fn stored_before(&self, node: &Node<'_>, keys: &Keys) -> Value {
         let recorded = |fact| self.memory.value(&keys.old, fact, node.kind);
         match recorded(Fact::Stored) {
+            // Added elements are never accepted, so each write has to find them again.
+            _ if self.has_additions(keys) => node.prior.clone(),
             Some(value) if recorded(Fact::Sent).as_ref() == Some(node.prior) => value,
             // The stored form of a secret, such as a hash or a mask, proves nothing about the write.
             _ if self.memory.has(&keys.old, Fact::Digest) => Value::Null,

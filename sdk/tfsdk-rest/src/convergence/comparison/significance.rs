@@ -3,15 +3,16 @@
 //! ```text
 //! prior       planned     stored         significance
 //! false       true        false          Contradiction
-//! "a"         "a"         "b"            Unplanned if the write has left it alone, and else Contradiction
-//! none        [443]       [22, 443]      Unplanned
-//! none        [b, a]      [a, b]         Normalisation
+//! "a"         "a"         "b"            Harmless if the write has left it alone, and else Contradiction
+//! none        [443]       [22, 443]      Addition
+//! [22, 443]   [443]       [22, 443]      Contradiction
+//! none        [b, a]      [a, b]         Harmless
 //! ```
 
+use super::Comparison;
 use super::lists::repeats_map_key;
 use super::node::{Node, Step};
-use super::spelling::{has_same_letters, includes, is_respelled, parsed};
-use super::{Carried, Comparison};
+use super::spelling::{includes, is_respelled, parsed};
 use crate::convergence::findings::Significance;
 use crate::declaration::{Equality, Kind, Presence};
 use crate::value::equality::json_text;
@@ -31,26 +32,26 @@ impl Comparison<'_> {
             && (is_kept_by_plan || derived::may_be_digest_of(node.expected, found));
         let is_change_of_others = is_kept_by_plan && self.may_be_changed_by_others(node);
         if is_left_to_server || may_be_digest || is_change_of_others {
-            return Significance::Unplanned;
+            return Significance::Harmless;
+        }
+        if has_only_additions(node, found) {
+            return if self.is_contested(node) {
+                Significance::Harmless
+            } else {
+                Significance::Addition
+            };
         }
         let [prior, config, document] = [node.prior, node.config, found].map(with_parsed_documents);
-        match has_only_additions(node, found) || has_only_added_keys(&prior, &config, &document) {
-            true => Significance::Unplanned,
-            false => Significance::Contradiction,
+        if has_only_added_keys(&prior, &config, &document) {
+            return Significance::Harmless;
         }
+        Significance::Contradiction
     }
 
     /// Whether the write did not send the value, or has sent it back as someone had changed it since the plan. One that
     /// the read before the write showed intact was changed by the write.
     fn may_be_changed_by_others(&self, node: &Node<'_>) -> bool {
-        let Carried::Update {
-            intact, contested, ..
-        } = self.carried
-        else {
-            return false;
-        };
-        let name = node.outermost().name;
-        contested.contains(name) || (node.within.omitted && !intact.contains(name))
+        self.is_contested(node) || (node.within.omitted && !self.was_intact(node))
     }
 }
 
@@ -113,21 +114,11 @@ fn has_values_of(element: &Value, wanted: &Value) -> bool {
 /// For a value that the server has rewritten, with the grade `resemblance`.
 pub(super) fn of_rewrite(node: &Node<'_>, resemblance: Resemblance) -> Significance {
     match resemblance {
+        Resemblance::Similar if node.is_fixed() => Significance::Unsendable,
         Resemblance::Similar => Significance::Contradiction,
-        Resemblance::Rearranged if is_only_rearranged(node) => Significance::Normalisation,
-        _ => Significance::Unplanned,
+        Resemblance::Extended => Significance::Addition,
+        _ => Significance::Harmless,
     }
-}
-
-/// Whether the server has changed the order, or case and white space inside a document, and has added nothing.
-fn is_only_rearranged(node: &Node<'_>) -> bool {
-    let count = elements(node.config).len();
-    // The elements of a list of objects have verdicts of their own.
-    if node.has_keyed_parts() && count > 0 {
-        return count == elements(node.stored).len();
-    }
-    let [sent, stored] = [node.config, node.stored].map(with_parsed_documents);
-    sent.as_str().is_none() && has_same_letters(&sent, &stored)
 }
 
 fn with_parsed_documents(value: &Value) -> Value {

@@ -91,7 +91,7 @@ impl Comparison<'_> {
         if let Some(stored) = self.rekeyed(node, keys) {
             return Some(Verdict::Rekeyed(stored));
         }
-        if !self.is_learning() {
+        if !self.is_learning {
             return self.recorded_rewrite(node, keys).map(Verdict::Normalised);
         }
         if is_substituted && self.is_known_rewrite(node, keys) {
@@ -107,8 +107,8 @@ impl Comparison<'_> {
         if node.within.list && node.expected == node.stored {
             return None;
         }
-        // Elements that the server has added to a list stay visible as drift until a write has tried to remove them.
-        if self.memory.has(&keys.old, Fact::Added) {
+        // Elements that the server has added to a list stay visible as drift.
+        if self.has_additions(keys) {
             return None;
         }
         let state = match node.expected {

@@ -28,7 +28,7 @@ impl Comparison<'_> {
     /// Acts on `verdict`, and returns the value for the state.
     pub(super) fn resolve(&mut self, verdict: Verdict, node: &Node<'_>) -> Value {
         // Each write builds a new memory, so this fact must be recorded again.
-        if self.is_learning() && self.is_unordered(node) {
+        if self.is_learning && self.is_unordered(node) {
             self.learn(node, Fact::Unordered);
         }
         match verdict {
@@ -39,7 +39,9 @@ impl Comparison<'_> {
                 self.value(&node.with_stored(&sent))
             }
             // `deploy-admin` for `deploy` is not recorded, so a refresh shows it.
-            Verdict::Similar(_, Resemblance::Similar) if !node.within.accepts_similar => {
+            Verdict::Similar(_, Resemblance::Similar)
+                if !node.within.accepts_similar && !node.is_fixed() =>
+            {
                 self.report_similar(node, Resemblance::Similar);
                 resolve_unknowns(node.kind, node.expected, &Value::Null)
             }
@@ -95,8 +97,6 @@ impl Comparison<'_> {
         if self.against == Against::State {
             return stored_for_state;
         }
-        // If the server may have set the value itself, a mark lets the next write accept it.
-        self.learn_unexplained(node);
         self.report(node, self.result.differences.len(), stored_for_state);
         resolve_unknowns(node.kind, node.expected, &Value::Null)
     }
@@ -112,7 +112,6 @@ impl Comparison<'_> {
                 _ if node.is_zero(&found) => Mismatch::Missing,
                 _ => Mismatch::Changed,
             },
-            resemblance: Resemblance::Different,
             significance: self.significance_of_drift(node, &found),
             values: may_show_values.then(|| (node.expected.clone(), found)),
         };
@@ -128,7 +127,6 @@ impl Comparison<'_> {
         self.result.similar.push(Difference {
             path: node.path(),
             mismatch: Mismatch::Similar,
-            resemblance,
             significance: of_rewrite(node, resemblance),
             values: may_show_values.then(|| (node.config.clone(), node.stored.clone())),
         });

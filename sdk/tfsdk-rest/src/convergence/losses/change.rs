@@ -24,10 +24,10 @@ pub(super) fn is_lost(before: &Json, after: &Json, evidence: Evidence) -> bool {
         return false;
     }
     if is_empty(&new) {
-        return !is_zero(&old);
+        return !is_zero(&old) && evidence != Evidence::MayFollow;
     }
     match (evidence, before, after) {
-        (Evidence::None, ..) => false,
+        (Evidence::None | Evidence::MayFollow, ..) => false,
         (Evidence::MayBeReset, Json::Array(before), Json::Array(after)) => {
             lacks_element(before, after)
         }
@@ -44,8 +44,17 @@ fn lacks_element(before: &[Json], after: &[Json]) -> bool {
 
 /// Whether the change ends a protection: `is_private` becomes false, `public` becomes true, or `"private"` becomes
 /// `"public"`.
-pub(super) fn is_switched_off(name: &str, before: &Json, after: &Json) -> bool {
+pub(in crate::convergence) fn is_switched_off(
+    name: &str,
+    before: &Json,
+    after: &Json,
+    evidence: Evidence,
+) -> bool {
     let name = fold(name);
+    // `is_private` may follow a planned `visibility`, but nothing implies the end of a `deletion_protection`.
+    if evidence == Evidence::MayFollow && !name.contains("protect") {
+        return false;
+    }
     match [before, after] {
         [Json::Bool(true), Json::Bool(false)] => names_protection(&name),
         [Json::Bool(false), Json::Bool(true)] => name.ends_with("public"),
@@ -66,12 +75,12 @@ fn names_protection(folded_name: &str) -> bool {
     BEGINNINGS.into_iter().any(|word| stem.starts_with(word)) && !stem.starts_with("requires")
 }
 
-/// Whether an honest server makes such a change in any write: it renews a version or an id, advances a time, or counts
-/// one up.
+/// Whether an honest server makes such a change in any write: it renews a version or an id, advances a time, counts one
+/// up, or changes a status.
 pub(in crate::convergence) fn changes_by_itself(name: &str, before: &Json, after: &Json) -> bool {
     let is_stamp =
         stamp::changes_with_writes(name) || stamp::is_of_server(name) || stamp::is_version(name);
-    if is_stamp || id::OF_ELEMENTS.contains(&name) {
+    if is_stamp || names_status(name) || id::OF_ELEMENTS.contains(&name) {
         return true;
     }
     if let [Some(before), Some(after)] = [before, after].map(number) {
@@ -80,6 +89,14 @@ pub(in crate::convergence) fn changes_by_itself(name: &str, before: &Json, after
     }
     let times = [before, after].map(|json| json.as_str().and_then(time::loose_moment));
     matches!(times, [Some(before), Some(after)] if before <= after)
+}
+
+/// Whether the name is that of a status, such as `sync_state` or `last_error`, or of an event, such as `verified_at`.
+fn names_status(name: &str) -> bool {
+    const ENDINGS: &str =
+        "status state error errors errormessage statusmessage warnings reason edat edon edby";
+    let name = fold(name);
+    ENDINGS.split(' ').any(|ending| name.ends_with(ending))
 }
 
 /// Whether a number has fallen by one, as a count or a position does when an element is removed.

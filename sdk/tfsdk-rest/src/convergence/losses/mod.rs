@@ -15,13 +15,13 @@
 mod change;
 mod undeclared;
 
-pub(super) use change::changes_by_itself;
+pub(super) use change::{changes_by_itself, is_switched_off};
 
 use super::unplanned::is_compared;
 use crate::declaration::Attribute;
 use crate::value::secrets::may_be_secret;
 use crate::value::undocumented::{Claim, claim};
-use change::{counts_down, is_lost, is_switched_off};
+use change::{counts_down, is_lost};
 use std::collections::BTreeSet;
 use tfsdk::value::json::Json;
 use tfsdk_conventions::id;
@@ -33,6 +33,8 @@ const MIN_QUOTED: usize = 4;
 /// What is known of a property beside its two values.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Evidence {
+    /// The write clears a value or switches a mode, so the server may have emptied what depends on that.
+    MayFollow,
     /// It may be a status or a count. `"note": "keep"` is lost if it becomes `""`, but not if it becomes `"other"`.
     None,
     /// It is an argument, or the server may have reset it because a body omitted it. Any change is a loss.
@@ -88,7 +90,7 @@ impl Losses {
             return;
         }
         let is_loss = is_lost(before, after, evidence) && !self.quotes_removed_string(before);
-        if is_loss || is_switched_off(name, before, after) {
+        if is_loss || is_switched_off(name, before, after, evidence) {
             self.paths.insert(format!("{prefix}{name}"));
         }
     }

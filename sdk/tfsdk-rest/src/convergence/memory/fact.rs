@@ -32,9 +32,8 @@ pub(in crate::convergence) enum Fact {
     Substituted,
     /// [`Fact::Stored`] has a scalar that only resembles the sent one. Only stored data has this too.
     Similar,
-    /// [`Fact::Stored`] has elements that the server added. Reads show them until a write has tried to remove them.
+    /// [`Fact::Stored`] has elements that the server added. Reads show them.
     Added,
-    /// This value came from an import, or appeared without the last update sending it, so the server may have set it.
     /// On the root key: the response to the last update was lost.
     Unexplained,
     /// On the root key `""`: the object has not been written since its import.

@@ -91,11 +91,6 @@ impl Memory {
         // Every key but that of the whole object begins with a slash.
         self.covers("/")
     }
-
-    /// Whether the state may have values that the server set and no write has shown to be the server's.
-    pub(crate) fn has_unknown_origins(&self) -> bool {
-        self.is_imported() || self.has_anywhere(Fact::Unexplained)
-    }
 }
 
 /// Single attributes.
@@ -131,13 +126,6 @@ impl Memory {
 impl Memory {
     pub(super) fn has(&self, key: &str, fact: Fact) -> bool {
         self.get(key, fact).is_some()
-    }
-
-    /// Whether the value at `key`, or an attribute or element that contains it, has the fact.
-    pub(super) fn has_around(&self, key: &str, fact: Fact) -> bool {
-        let prefixes = key.match_indices('/').map(|(end, _)| &key[..end]);
-        // The first prefix is the whole object, where a fact has another meaning.
-        prefixes.skip(1).chain([key]).any(|key| self.has(key, fact))
     }
 
     pub(super) fn has_below(&self, key: &str, fact: Fact) -> bool {

@@ -7,14 +7,15 @@
 //! owner.id                     owner.name
 //! size_gb                      size_mb, which conflicts with it
 //! type, from "tcp" to "http"   path, which only the new variant has
+//! a list without keys          the ids of its elements, if the request lacks them
 //! ```
 
 use super::identity::{Identity, predict_ids};
 use crate::convergence::stale::stale_members;
 use crate::convergence::visit::{Place, Then, Traversal};
-use crate::declaration::{Attribute, Kind, Presence, Resource};
+use crate::declaration::{Attribute, Equality, Kind, Presence, Resource, Sent};
 use crate::value::followers::{Changes, Tie};
-use crate::value::{changed, member, put};
+use crate::value::{changed, collection, declared, elements, member, put};
 use crate::wire::request::is_of_another_variant;
 use tfsdk::Value;
 use tfsdk_conventions::id;
@@ -47,6 +48,57 @@ pub(crate) fn predict_computed(
         prediction.make_stale_members_unknown(place.attribute, config, prior, planned);
         Then::Descend
     });
+}
+
+/// Makes the ids of the elements unknown in each changed list that the server cannot match with its own, and so may
+/// create anew. `has_own_requests` names the top-level lists whose elements are written one by one.
+pub(crate) fn expect_new_element_ids(
+    attributes: &'static [Attribute],
+    has_own_requests: impl Fn(&Attribute) -> bool,
+    prior: &Value,
+    plan: &mut Value,
+) {
+    Traversal::new(attributes, [prior]).visit(plan, |place, planned, [prior]| {
+        let attribute = place.attribute;
+        if has_own_requests(attribute) || !changed(attribute, planned, prior) {
+            return Then::Skip;
+        }
+        let ids = unsent_ids(attribute);
+        if !ids.is_empty() && !has_sent_key(attribute) && !elements(planned).is_empty() {
+            let mut objects = elements(planned).to_vec();
+            for members in objects.iter_mut().filter_map(Value::as_object_mut) {
+                members.extend(ids.iter().map(|id| ((*id).to_owned(), Value::unknown())));
+            }
+            *planned = collection(&attribute.kind, objects);
+        }
+        Then::Descend
+    });
+}
+
+/// The ids that the server gives to the elements of `list`, unless the mapping states that they stay.
+fn unsent_ids(list: &Attribute) -> Vec<&'static str> {
+    let (Kind::List(Kind::Object(members)) | Kind::Set(Kind::Object(members))) = list.kind else {
+        return Vec::new();
+    };
+    let is_unsent_id = |attribute: &&Attribute| {
+        id::OPAQUE.contains(&attribute.name)
+            && attribute.presence == Presence::Computed
+            && attribute.sent == Sent::Never
+            && attribute.returned
+            && attribute.may_follow_name()
+    };
+    let ids = members.iter().filter(is_unsent_id);
+    ids.map(|attribute| attribute.name).collect()
+}
+
+/// Whether requests have a key, such as `name`, by which the server can recognise the elements of `list`.
+fn has_sent_key(list: &Attribute) -> bool {
+    match list.sameness() {
+        Equality::KeyedBy(key) | Equality::MatchedBy(key) => {
+            declared(list.kind.members(), key).is_some_and(Attribute::is_argument)
+        }
+        _ => list.map_key().is_some(),
+    }
 }
 
 struct Prediction<'a> {

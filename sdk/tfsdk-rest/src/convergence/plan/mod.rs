@@ -18,7 +18,7 @@ mod identity;
 mod repair;
 mod resets;
 
-pub(crate) use computed::predict_computed;
+pub(crate) use computed::{expect_new_element_ids, predict_computed};
 pub(crate) use repair::take_server_choices;
 pub(crate) use resets::{is_default, removed_create_only, reset_removed};
 

@@ -46,7 +46,7 @@ pub(in crate::convergence) fn tries_empty(attribute: &Attribute) -> bool {
 }
 
 /// Whether `attribute` is a nullable flag whose default may be true, so that its removal never sends false.
-pub(in crate::convergence) fn is_flag_cleared_only_by_null(attribute: &Attribute) -> bool {
+pub(super) fn is_flag_cleared_only_by_null(attribute: &Attribute) -> bool {
     let is_nullable_flag =
         matches!(attribute.kind, Kind::Boolean) && attribute.clear == Clear::Null;
     let may_default_to_true =

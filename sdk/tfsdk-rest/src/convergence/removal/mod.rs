@@ -26,7 +26,7 @@ mod first_choice;
 mod second_choice;
 
 pub(crate) use attempts::Removal;
-pub(super) use empty::{is_flag_cleared_only_by_null, tries_empty};
+pub(super) use empty::tries_empty;
 
 use super::memory::{Fact, Memory};
 use super::visit::{Traversal, descend_if};

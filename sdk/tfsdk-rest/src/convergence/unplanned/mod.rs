@@ -10,16 +10,19 @@
 //! | Question | Module |
 //! | --- | --- |
 //! | Which arguments have changed unplanned? | `search` |
+//! | Is such a change a loss? | `resets` |
 //! | Has a planned change also undone a change by someone else? | `overwritten` |
 //! | Are two elements the same object? | `same_object` |
 
 mod overwritten;
+mod resets;
 mod same_object;
 mod search;
 
+pub(crate) use resets::Resets;
 pub(super) use same_object::counterparts;
 pub(crate) use same_object::has_another_id;
-pub(crate) use search::find;
+pub(crate) use search::{find, find_lost};
 
 use crate::declaration::Attribute;
 use crate::value::member;

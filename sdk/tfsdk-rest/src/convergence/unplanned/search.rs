@@ -13,7 +13,7 @@
 //! to a value. A create has a `before` if, for example, it writes a singleton that always exists.
 
 use super::overwritten::{loses_their_element, loses_their_part};
-use super::{Sides, Unplanned, counterparts, has_alternative, is_compared};
+use super::{Resets, Sides, Unplanned, counterparts, has_alternative, is_compared};
 use crate::convergence::stale::stale_members;
 use crate::declaration::{Attribute, Equality, Kind};
 use crate::value::changes::value_changed;
@@ -32,22 +32,25 @@ pub(crate) fn find(
     content: Content<'_>,
     object: Sides<'_>,
 ) -> Unplanned {
-    let mut search = Search {
-        phase: content.phase,
-        planned: Changes::of(attributes, content.config, content.prior),
-        is_edited: false,
-        found: Unplanned::new(),
-    };
-    for argument in arguments {
-        let sides = object.member(argument.name);
-        search.is_edited = changed(argument, sides.plan, sides.prior);
-        search.member(&[], attributes, argument, object);
-    }
-    search.found
+    Search::new(attributes, content, None).run(attributes, arguments, object)
 }
 
-struct Search {
+/// Like [`find`], for the read after a write. Only a reset or an undone change counts, since the server changes some
+/// values by itself.
+pub(crate) fn find_lost(
+    attributes: &'static [Attribute],
+    arguments: &[&'static Attribute],
+    content: Content<'_>,
+    object: Sides<'_>,
+    resets: &Resets,
+) -> Unplanned {
+    Search::new(attributes, content, Some(resets)).run(attributes, arguments, object)
+}
+
+struct Search<'a> {
     phase: Phase,
+    /// `None` if every change counts.
+    resets: Option<&'a Resets>,
     /// The old values of the arguments that the plan changes, from which the server may have derived others.
     planned: Changes,
     /// Whether the plan changes a part of the top-level argument that is being searched.
@@ -55,7 +58,35 @@ struct Search {
     found: Unplanned,
 }
 
-impl Search {
+impl<'a> Search<'a> {
+    fn new(
+        attributes: &'static [Attribute],
+        content: Content<'_>,
+        resets: Option<&'a Resets>,
+    ) -> Self {
+        Self {
+            phase: content.phase,
+            resets,
+            planned: Changes::of(attributes, content.config, content.prior),
+            is_edited: false,
+            found: Unplanned::new(),
+        }
+    }
+
+    fn run(
+        mut self,
+        attributes: &'static [Attribute],
+        arguments: &[&'static Attribute],
+        object: Sides<'_>,
+    ) -> Unplanned {
+        for argument in arguments {
+            let sides = object.member(argument.name);
+            self.is_edited = changed(argument, sides.plan, sides.prior);
+            self.member(&[], attributes, argument, object);
+        }
+        self.found
+    }
+
     /// Compares `attribute` in `object`, to which the chain `outer` leads.
     fn member(
         &mut self,
@@ -148,7 +179,7 @@ impl Search {
             self.record(chain);
         } else if has_attributes(kind) {
             self.value(chain, kind, entry);
-        } else if self.is_unplanned(last(chain), kind, entry) {
+        } else if self.is_unplanned(chain, kind, entry) {
             self.record(chain);
         }
     }
@@ -191,13 +222,14 @@ impl Search {
     }
 
     fn record_if_unplanned(&mut self, chain: &[&'static Attribute], kind: &Kind, sides: Sides<'_>) {
-        if self.is_unplanned(last(chain), kind, sides) {
+        if self.is_unplanned(chain, kind, sides) {
             self.record(chain);
         }
     }
 
     /// Whether a value that is compared as a whole has changed, and the plan does not account for that.
-    fn is_unplanned(&self, attribute: &Attribute, kind: &Kind, sides: Sides<'_>) -> bool {
+    fn is_unplanned(&self, chain: &[&'static Attribute], kind: &Kind, sides: Sides<'_>) -> bool {
+        let attribute = last(chain);
         let equality = attribute.sameness();
         if !differ(kind, equality, sides.before, sides.after) {
             return false;
@@ -214,6 +246,14 @@ impl Search {
         if value_changed(kind, equality, sides.plan, sides.prior) {
             // `"" -> null` shows no loss of a value.
             return undoes_their_change && sides.plan.is_null() && is_zero(sides.prior);
+        }
+        if let Some(resets) = self.resets {
+            let is_undone = undoes_their_change
+                && !differ(kind, equality, sides.after, sides.prior)
+                && differ(kind, Equality::Unordered, sides.before, sides.after);
+            let is_reset = resets.is_reset(chain, sides.before, sides.after)
+                && !self.is_explained_by_planned_change(attribute, sides);
+            return is_undone || is_reset;
         }
         if undoes_their_change {
             return true;

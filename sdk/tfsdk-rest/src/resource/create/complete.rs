@@ -87,7 +87,7 @@ pub(super) async fn complete_created(
         Err(failure) => return Err(failure),
     }
     let diagnostics = &mut response.diagnostics;
-    erased::warn_of_erased(resource, exchange, &object.state, decision, diagnostics).await;
+    erased::report_erased(resource, exchange, &object.state, decision, diagnostics).await;
     write::check::check_carried(resource, exchange, decision, None)?;
     waiting::saved::check_unfollowed_task(resource, decision, &mut Value::Null)
 }

@@ -175,9 +175,9 @@ async fn identify_and_complete(
     orphans::warn_of_duplicates(creation, &object.state, &mut response.diagnostics);
     let first_state = object.state.clone();
     let completed = complete::complete_created(creation, object, response).await;
-    // A successful completion has warned of erased values itself.
+    // A successful completion has reported erased values itself.
     if completed.is_err() {
-        Box::pin(erased::warn_of_erased(
+        Box::pin(erased::report_erased(
             creation.resource,
             creation.exchange,
             &first_state,

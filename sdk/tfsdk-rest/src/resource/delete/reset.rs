@@ -94,12 +94,13 @@ pub(super) async fn reset(
     )
     .await?;
 
-    // Warn of the values that were not reset, and of others that the requests have changed or erased.
+    // Fail for the values that were not reset, and of others that the requests have changed or erased.
     if let Some(after) = Box::pin(read_back(resource, exchange, decision, diagnostics)).await? {
         let only_reset_values =
             with_values(declaration, &Value::Object(Default::default()), values);
-        unplanned::warn_of_reset_on_destroy(
-            declaration,
+        unplanned::report_reset_on_destroy(
+            resource,
+            exchange,
             &only_reset_values,
             &before,
             &after,
@@ -107,7 +108,7 @@ pub(super) async fn reset(
         );
     }
     resent_secrets::warn_of_resent_secrets(resource, exchange, diagnostics);
-    erased::warn_of_erased(resource, exchange, prior, decision, diagnostics).await;
+    erased::report_erased(resource, exchange, prior, decision, diagnostics).await;
     Ok(())
 }
 

@@ -150,7 +150,7 @@ async fn send_and_wait(
             }
         }
     };
-    erased::warn_of_erased(resource, exchange, known, write.decision, diagnostics).await;
+    erased::report_erased(resource, exchange, known, write.decision, diagnostics).await;
     Ok(outcome)
 }
 

@@ -31,7 +31,7 @@ pub(crate) mod write_only_versions;
 
 pub(super) use warnings::warn_of_unapplied;
 
-use super::{RestResource, import};
+use super::{RestResource, import, members};
 use crate::convergence::{is_unchanged_import, plan};
 use crate::declaration::Resource;
 use crate::failure::Failure;
@@ -63,6 +63,12 @@ pub(super) async fn plan_update(
     plan::predict_computed(
         declaration,
         request.config,
+        request.prior,
+        &mut response.plan,
+    );
+    plan::expect_new_element_ids(
+        declaration.attributes,
+        |list| members::has_members(declaration, list),
         request.prior,
         &mut response.plan,
     );

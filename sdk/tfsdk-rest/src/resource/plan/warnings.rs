@@ -39,12 +39,13 @@ pub(crate) fn warn_of_unapplied(
         );
     }
     for address in substitutes::recorded(attributes, &record.memory, prior, &response.plan) {
-        response.diagnostics.warning(
+        Warning::Unfinished.report(
             "The API did not store a value as configured",
             format!(
                 "The API has stored another value for `{address}` than the state has, and plans show no diff for it. \
                  Configure the API's value, which keeps the object, or another value that the API keeps."
             ),
+            &mut response.diagnostics,
         );
     }
 }

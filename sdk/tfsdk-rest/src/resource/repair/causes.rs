@@ -3,13 +3,12 @@
 //!
 //! `note` is `"a"` in the plan. A repair sends it for every cause but `Others`.
 //!
-//! | The request | Read before | Read after | Cause | The apply warns that it may undo someone's change |
-//! | --- | --- | --- | --- | --- |
-//! | Had it | | `""` | `NotStored` | No |
-//! | Omitted it | `"a"` | `""` | `Reset` | No |
-//! | Omitted it | `"a"` | `"b"` | `Replaced` | Yes, unless another attribute is `Reset` |
-//! | Omitted it | Failed, or `"b"` | `""` | `Empty` | Yes |
-//! | Omitted it | Failed, or `"b"` | `"b"` | `Others` | |
+//! | The request | Read before | Read after | Cause |
+//! | --- | --- | --- | --- |
+//! | Had it | | `""` | `NotStored` |
+//! | Omitted it | `"a"` | `""` or `"b"` | `Reset` |
+//! | Omitted it | Failed, or `"b"` | `""` | `Empty` |
+//! | Omitted it | Failed, or `"b"` | `"b"` | `Others` |
 
 use super::goal::Goal;
 use crate::convergence::Theirs;
@@ -20,19 +19,16 @@ use crate::exchange::ledger::Entry;
 use crate::resource::preserve::before::{self, Before};
 use crate::resource::state::settle::{Observed, Written};
 use crate::resource::write;
-use crate::value::{changed, elements, member};
+use crate::value::{changed, member};
 use crate::wire::request::{Phase, View, is_json_patch, is_merge_patch};
 use std::collections::{BTreeMap, BTreeSet};
-use tfsdk::Value;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Cause {
     /// A request had the value, and the server has not stored it.
     NotStored,
-    /// The server has emptied the omitted value, taken elements from it, or given it its default.
+    /// The server has emptied or replaced the omitted value.
     Reset,
-    /// The server has given it another value. A lagging read makes someone else's change look the same.
-    Replaced,
     /// It looks reset, but nothing shows that it was intact before.
     Empty,
     /// Someone else has changed it, or may have.
@@ -141,27 +137,18 @@ impl Case<'_> {
         if is_untouched_by_write {
             Cause::Others
         } else if self.was_intact(name) {
-            self.cause_if_intact(attribute, old, new)
+            self.cause_if_intact(attribute)
         } else {
             self.cause_if_not_intact(attribute)
         }
     }
 
-    /// The value was as planned until the write, so it has changed from `old` to `new` at about that time.
-    fn cause_if_intact(&self, attribute: &Attribute, old: &Value, new: &Value) -> Cause {
-        if self.is_empty_or_default(attribute) {
-            return Cause::Reset;
-        }
-        if self.is_standard_patch() {
-            return Cause::Others;
-        }
-        let has_lost_elements = elements(old)
-            .iter()
-            .any(|element| !elements(new).contains(element));
-        if has_lost_elements {
-            Cause::Reset
+    /// The value was as planned until the write, so it has changed at about that time.
+    fn cause_if_intact(&self, attribute: &Attribute) -> Cause {
+        if self.is_standard_patch() && !self.is_empty_or_default(attribute) {
+            Cause::Others
         } else {
-            Cause::Replaced
+            Cause::Reset
         }
     }
 

@@ -8,8 +8,8 @@
 //! | `PUT /pets/1` with all values | The same | No |
 //! | `PUT /pets/1`, which has erased `owner` | `PUT /pets/1/owner` | Yes, unless that was sent |
 //!
-//! A value that the request has omitted is `Reset` if it was intact before and is now empty or its default, `Replaced`
-//! if it is now another value, and `Empty` if it looks reset but was not seen intact. `causes` has examples.
+//! A value that the request has omitted is `Reset` if it was intact before and is now another value,
+//! and `Empty` if it looks reset but was not seen intact. `causes` has examples.
 
 use super::Repair;
 use super::causes::{Cause, Causes};
@@ -34,7 +34,6 @@ pub(super) fn restore_lost(
     let derived =
         Vec::from_iter(decide::derived_attributes(declaration, &memory, written.content).names());
     let is_new_request = differs_from_sent_requests(written, operation);
-    let has_certain_reset = causes.values().any(|cause| *cause == Cause::Reset);
     for attribute in write::in_body(declaration, operation).filter(|attribute| !attribute.replaces)
     {
         let name = attribute.name;
@@ -60,21 +59,11 @@ pub(super) fn restore_lost(
             _ if !written.exchange.is_main(operation) => Adaptation::RepeatFollowUp,
             _ if !is_new_request => Adaptation::ResendDerived,
             Cause::NotStored => Adaptation::ResendIgnored,
-            Cause::Reset | Cause::Replaced => Adaptation::RestoreReset,
+            Cause::Reset => Adaptation::RestoreReset,
             Cause::Empty => Adaptation::RestoreEmpty,
         };
         repair.adaptations.insert(adaptation);
         repair.lost.push(name);
-        // The apply warns of a `doubtful` value, since restoring it may undo someone else's change. But if the server
-        // has certainly reset one value, it has probably replaced the others too.
-        let may_be_change_of_others = match cause {
-            Cause::Empty => true,
-            Cause::Replaced => !has_certain_reset,
-            _ => false,
-        };
-        if may_be_change_of_others {
-            repair.doubtful.push(name);
-        }
     }
 }
 

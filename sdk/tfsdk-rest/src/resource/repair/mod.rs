@@ -15,7 +15,7 @@
 //! | Which lost values are worth another request? | `lost` |
 //! | Which values does the repair send? | `plan` |
 //!
-//! This file sends the repair, and has its warnings.
+//! This file sends the repair.
 
 mod causes;
 mod clear;
@@ -40,7 +40,7 @@ use crate::value::member;
 use crate::wire::request::{Decision, Phase, explicit_null};
 use crate::wire::response::Decoded;
 use std::collections::BTreeSet;
-use tfsdk::{Diagnostics, Value};
+use tfsdk::Value;
 
 /// A write has at most two repairs by each operation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -60,9 +60,6 @@ pub(crate) struct Repair {
     pub kept: Vec<&'static str>,
     /// Attributes with planned values that the server does not have.
     pub lost: Vec<&'static str>,
-    /// The lost attributes that someone else may have changed instead of the server. The apply warns of restoring
-    /// those.
-    pub doubtful: Vec<&'static str>,
     /// Whether a second round may be needed: a server that merges maps keeps a removed key until it gets null for it.
     pub may_need_nulls: bool,
 }
@@ -110,7 +107,7 @@ pub(super) async fn await_and_read(
     let declaration = resource.declaration;
     let underway = waiting::underway(resource, Step::Update, exchange, accepted, known);
     let waited = waiting::wait(resource, exchange, &underway, known, known).await;
-    // A refused repair is only a warning, but one that leaves the object in a failed status makes the apply fail.
+    // A failed status makes the apply fail, even if the object has the planned values.
     if let Err(WaitFailure::Failed(failure, _)) = &waited {
         exchange.ledger().add_failed_wait(failure.clone());
     }
@@ -130,7 +127,6 @@ impl Repair {
             adaptations: BTreeSet::new(),
             kept: Vec::new(),
             lost: Vec::new(),
-            doubtful: Vec::new(),
             may_need_nulls: false,
         }
     }
@@ -202,41 +198,22 @@ impl Repair {
         Some(decision)
     }
 
-    /// After the repair, names the values with which it may have overwritten someone else's.
-    pub(crate) fn warn_of_doubtful(&self, diagnostics: &mut Diagnostics) {
-        if self.doubtful.is_empty() {
-            return;
-        }
-        let names = self.doubtful.join("`, `");
-        diagnostics.warning(
-            format!("The update sent `{names}` again"),
-            format!(
-                "The plan did not change `{names}`, but the API returned something else after the update, so a further \
-                 request restored what the plan showed. The API may reset what an update omits. If someone else has \
-                 made that change, make it again."
-            ),
-        );
-    }
-
-    /// The first write has succeeded, so a failed repair is a warning.
-    pub(crate) fn report(&self, failure: &Failure, diagnostics: &mut Diagnostics) {
-        let (cause, lost, kept) = (
-            failure.cause(),
-            self.lost.join("`, `"),
-            self.kept.join("`, `"),
-        );
+    /// The summary and the error for a repair that has ended with `failure`.
+    pub(crate) fn explain(&self, failure: &Failure) -> (&'static str, Failure) {
+        let cause = failure.cause();
         if self.kept.is_empty() {
+            let lost = self.lost.join("`, `");
             let detail = format!(
                 "`{lost}` differed from the plan, and a follow-up update failed: {cause}\n\n\
                  Run `terraform plan` to see the remaining changes, and apply again."
             );
-            diagnostics.warning("The API did not store all values", detail);
-        } else {
-            let detail = format!(
-                "The API kept values that were removed from `{kept}`, and clearing them failed: {cause}\n\n\
-                 Add them to the configuration, or remove them outside Terraform."
-            );
-            diagnostics.warning("The API kept removed keys", detail);
+            return ("The API did not store all values", Failure::new(detail));
         }
+        let kept = self.kept.join("`, `");
+        let detail = format!(
+            "The API kept values that were removed from `{kept}`, and clearing them failed: {cause}\n\n\
+             Add them to the configuration, or remove them outside Terraform."
+        );
+        ("The API kept removed keys", Failure::new(detail))
     }
 }

@@ -1,7 +1,8 @@
-//! Warns of unplanned changes if an update has ended without the comparison of `unplanned`: it has failed or was
-//! interrupted. The evidence is the last response, which may have another `color` although that is not configured.
+//! Reports lost arguments if an update has ended without the comparison of `unplanned`: it has failed or was
+//! interrupted. The evidence is the last response, which may have an empty `color` although that is not configured.
 
-use super::unplanned::warn_of_each;
+use super::unplanned::{report_each, resets};
+use crate::convergence::losses::Evidence;
 use crate::convergence::unconfigured;
 use crate::exchange::Exchange;
 use crate::resource::RestResource;
@@ -13,7 +14,7 @@ use crate::wire::response;
 use tfsdk::Diagnostics;
 
 /// Names the unconfigured values that the last response shows as changed.
-pub(crate) fn warn_of_reset(
+pub(crate) fn report_resets(
     resource: &RestResource,
     exchange: &Exchange<'_>,
     content: Content<'_>,
@@ -43,6 +44,7 @@ pub(crate) fn warn_of_reset(
         content.config,
         &before.stored,
         &after,
+        &resets(resource, exchange, Evidence::MayBeReset),
     );
-    warn_of_each(changes, diagnostics);
+    report_each(exchange, content.phase, changes, diagnostics);
 }

@@ -1,10 +1,10 @@
-//! Warns of the values that the writes of an RPC have changed outside the arguments. Nothing showed that beforehand, or
+//! Reports the values that the writes of an RPC have lost outside the arguments. Nothing showed that beforehand, or
 //! `write::check` would have stopped them.
 //!
 //! ```text
 //! GET    {"name": "a", "owner": "ann"}
 //! PATCH  {"name": "b"}
-//! GET    {"name": "b", "owner": ""}      warns of `owner`
+//! GET    {"name": "b", "owner": ""}      fails for `owner`
 //! ```
 
 use super::{AfterWrites, losses};
@@ -13,7 +13,7 @@ use crate::resource::RestResource;
 use crate::wire::request::Decision;
 use tfsdk::{Diagnostics, Value};
 
-pub(crate) async fn warn_of_erased(
+pub(crate) async fn report_erased(
     resource: &RestResource,
     exchange: &Exchange<'_>,
     known: &Value,
@@ -26,6 +26,6 @@ pub(crate) async fn warn_of_erased(
         known,
         decision,
     };
-    exchange.warn_of_rehashed(diagnostics);
-    Box::pin(losses::warn_of_losses(rpc, diagnostics)).await;
+    exchange.report_rehashed(diagnostics);
+    Box::pin(losses::report_losses(rpc, diagnostics)).await;
 }

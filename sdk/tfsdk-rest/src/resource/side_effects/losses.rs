@@ -1,4 +1,4 @@
-//! Warns of what a write has changed outside the resource's arguments, by comparing the baseline with the object
+//! Reports what a write has lost outside the resource's arguments, by comparing the baseline with the object
 //! afterwards. `own: listed` in the mapping means that Terraform manages only the configured elements of a collection.
 //!
 //! | Loss | Before | After |
@@ -8,7 +8,7 @@
 
 use super::AfterWrites;
 use super::reset::is_erased;
-use super::unplanned::warn_without_values;
+use super::unplanned::report_each;
 use crate::client::observe::Adaptation;
 use crate::convergence::losses::{Evidence, Losses};
 use crate::declaration::{Attribute, Kind, Resource};
@@ -32,8 +32,8 @@ enum Source {
     ResponseToWrite,
 }
 
-/// Warns of the lost unmanaged properties and of the losses in the ledger.
-pub(super) async fn warn_of_losses(rpc: AfterWrites<'_>, diagnostics: &mut Diagnostics) {
+/// Reports the lost unmanaged properties and the losses in the ledger.
+pub(super) async fn report_losses(rpc: AfterWrites<'_>, diagnostics: &mut Diagnostics) {
     let exchange = rpc.exchange;
     // The losses that were noticed earlier in this RPC, as by `note_lost_foreign`.
     let mut paths = exchange.ledger().take_side_effects();
@@ -50,9 +50,7 @@ pub(super) async fn warn_of_losses(rpc: AfterWrites<'_>, diagnostics: &mut Diagn
             paths.extend(lost_unmanaged(rpc, read.json(), Source::Read));
         }
     }
-    for path in &paths {
-        warn_without_values(exchange.shown_text(path).as_str(), diagnostics);
-    }
+    report_each(exchange, rpc.decision.phase, paths, diagnostics);
 }
 
 /// The paths of the unmanaged properties that the baseline had, and `after` has lost.
@@ -62,6 +60,9 @@ fn lost_unmanaged(rpc: AfterWrites<'_>, after: &Json, source: Source) -> BTreeSe
     let Some(baseline) = exchange.pre_read().baseline() else {
         return BTreeSet::new();
     };
+    if is_new_object(resource.declaration, decision.phase) {
+        return BTreeSet::new();
+    }
     let mut doubtful = exchange.pre_read().doubtful.clone();
     // The server computes a property that it has refused, and still returns.
     if resource.declaration.binding.element.is_none() {
@@ -77,9 +78,13 @@ fn lost_unmanaged(rpc: AfterWrites<'_>, after: &Json, source: Source) -> BTreeSe
         )
     });
     let doubtful = doubtful.iter().map(|one| one.pointer[1..].to_owned());
-    let Some(evidence) = evidence_of_resets(resource.declaration, exchange, decision) else {
+    // If the read did not yet show an earlier write of this run, the provider has applied that write's edits to it. The
+    // baseline then has values as they were sent, and not as the server has stored them.
+    let is_baseline_patched = exchange.ledger().has_adapted(Adaptation::RecentEdits);
+    if is_baseline_patched {
         return doubtful.collect();
-    };
+    }
+    let evidence = evidence_of_resets(exchange, decision);
     let as_json = |object| untyped::json(object).unwrap_or_default();
     let planned = plan_or_prior(attributes, decision.content().plan, &baseline.value);
     // `Losses` gets the planned changes, so that a property which merely follows one, as a slug follows a name, is no
@@ -98,31 +103,16 @@ fn lost_unmanaged(rpc: AfterWrites<'_>, after: &Json, source: Source) -> BTreeSe
     losses.paths
 }
 
-/// Which changes of unmanaged properties count as losses:
-///
-/// - `None`: no change;
-/// - `Some(Evidence::None)`: only a value that has become empty, since nothing suggests a reset;
-/// - `Some(Evidence::MayBeReset)`: any change.
-fn evidence_of_resets(
-    declaration: &'static Resource,
-    exchange: &Exchange<'_>,
-    decision: &Decision,
-) -> Option<Evidence> {
-    let ledger = exchange.ledger();
-    // If the read did not yet show an earlier write of this run, the provider has applied that write's edits to it. The
-    // baseline then has values as they were sent, and not as the server has stored them.
-    let is_baseline_patched = ledger.has_adapted(Adaptation::RecentEdits);
-    if is_new_object(declaration, decision.phase) || is_baseline_patched {
-        return None;
-    }
+/// What the writes show about the values that have changed beside their plan.
+pub(super) fn evidence_of_resets(exchange: &Exchange<'_>, decision: &Decision) -> Evidence {
     // The server has reset arguments, so any change is suspect.
-    if ledger.has_adapted(Adaptation::RestoreReset) {
-        return Some(Evidence::MayBeReset);
+    if exchange.ledger().has_adapted(Adaptation::RestoreReset) {
+        Evidence::MayBeReset
+    } else if may_clear_others(decision) {
+        Evidence::MayFollow
+    } else {
+        Evidence::None
     }
-    if may_clear_others(decision) {
-        return None;
-    }
-    Some(Evidence::None)
 }
 
 /// Whether the write clears a value or switches a mode. A server then empties what depends on it, as `enabled = true`
@@ -142,7 +132,7 @@ fn may_clear_others(decision: &Decision) -> bool {
 }
 
 /// A create has no earlier values to lose, unless the object always exists, as an account's settings do.
-fn is_new_object(declaration: &'static Resource, phase: Phase) -> bool {
+pub(super) fn is_new_object(declaration: &'static Resource, phase: Phase) -> bool {
     phase == Phase::Create && !adoption::always_exists(declaration)
 }
 

@@ -1,6 +1,6 @@
-//! Warns of what the writes of an RPC have changed beyond their plan. It compares the read before them (the *baseline*)
-//! with the object afterwards, and takes what was sent from the ledger. It sends no write. Each value gets one warning,
-//! so the functions pass on what is `named` already.
+//! Fails an RPC whose writes have lost a value beyond their plan. It compares the read before them (the *baseline*) with
+//! the object afterwards, and takes what was sent from the ledger. It sends no write. A value that the server has merely
+//! moved, such as a timestamp, a status or a checksum, is no loss.
 //!
 //! An *address* leads to an attribute, as `rules.note`, and a *path* to a JSON property, as `rules/*/note`.
 //!
@@ -9,7 +9,7 @@
 //!
 //! | Question | Module |
 //! | --- | --- |
-//! | Which arguments have changed without a plan? | `unplanned` |
+//! | Which arguments have lost their values without a plan? | `unplanned` |
 //! | What can still be said if the update has ended without that comparison? | `after_failure` |
 //! | Which checks run after the writes? | `erased` |
 //! | Does the new value of a property look like a reset? | `reset` |

@@ -10,7 +10,7 @@
 use crate::client::observe::Adaptation;
 use crate::declaration::{Attribute, Resource};
 use crate::exchange::Exchange;
-use crate::failure::{Failure, Observation, Trait};
+use crate::failure::{Failure, Observation, Trait, Warning};
 use crate::resource::RestResource;
 use crate::resource::state::settle::Written;
 use crate::resource::update::verify;
@@ -45,9 +45,10 @@ pub(crate) fn warn_of_resent_secrets(
             "The plan did not change `{address}`, but an expression in the provider's mapping put the value that \
              Terraform knows into the request. If someone has rotated the secret outside Terraform, set it again there."
         );
-        diagnostics.warning(
+        Warning::PlannedLoss.report(
             format!("The update sent an unchanged secret again: `{address}`"),
             detail,
+            diagnostics,
         );
     }
 }

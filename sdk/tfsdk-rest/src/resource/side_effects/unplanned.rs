@@ -1,64 +1,55 @@
-//! Warns of each argument that the writes have changed although the plan showed no change. The next refresh would take
-//! the new value into the state without a diff. `convergence::unplanned` compares the values.
+//! Finds the arguments that have lost their values in a write whose plan showed no change of them, and has the error for
+//! every loss. The next refresh would take the new value into the state without a diff. `convergence::unplanned` compares
+//! the values.
 //!
-//! | Argument | Read before | Read after | Why no plan would show it |
+//! | Unconfigured argument | Read before | Read after | Result |
 //! | --- | --- | --- | --- |
-//! | `color` | `"blue"` | `"red"` | It is not configured |
+//! | `color` | `"blue"` | `""` | An error |
+//! | `checksum` | `"9f2c"` | `"71ab"` | Nothing: the server derives it |
 
-use crate::convergence::unplanned::{self, Sides, Unplanned};
-use crate::convergence::{observations, unconfigured};
-use crate::declaration::Resource;
-use crate::resource::members::{self, adoption};
+use super::losses;
+use crate::convergence::losses::Evidence;
+use crate::convergence::unconfigured;
+use crate::convergence::unplanned::{self, Resets, Sides, Unplanned};
+use crate::exchange::Exchange;
+use crate::failure::Failure;
 use crate::resource::preserve::before;
-use crate::resource::state::settle::{Observed, Written};
-use crate::wire::request::Phase;
+use crate::resource::state::settle::Written;
+use crate::resource::{RestResource, write};
+use crate::value::{member, put};
+use crate::wire::request::{Phase, View};
 use std::collections::BTreeSet;
 use tfsdk::{Diagnostics, Value};
 
-/// Runs after an accepted create or update, with the object that was `observed` afterwards. Skips the addresses that
-/// other warnings have `named`, or will name as differences from the plan.
-pub(crate) fn warn_of_unplanned(
-    written: Written<'_>,
-    observed: &Observed,
-    mut named: BTreeSet<String>,
-    diagnostics: &mut Diagnostics,
-) {
-    let exchange = written.exchange;
-    let declaration = written.resource.declaration;
-    let compared = &observed.compared;
-    // Both depart from the plan: `similar` has the values that the server has only changed to a similar one.
-    for difference in compared.differences.iter().chain(&compared.similar) {
-        named.insert(observations::address(declaration, &difference.path));
-    }
-    let mut changes = changed_arguments(written, &observed.stored);
-    changes.retain(|address| !named.iter().any(|outer| is_within(address, outer)));
-    warn_of_each(changes, diagnostics);
-    // This keeps `after_failure` from repeating the warnings.
-    exchange.concurrent_changes().mark_reported();
-}
-
-/// The arguments that differ between the read before the writes and `after`, although the plan keeps them.
-fn changed_arguments(written: Written<'_>, after: &Value) -> Unplanned {
+/// The arguments that the read before an accepted create or update had, and that `after` has lost against the plan.
+pub(crate) fn lost_arguments(written: Written<'_>, after: &Value) -> Unplanned {
     let (resource, exchange, content) = (written.resource, written.exchange, written.content);
     let (declaration, attributes) = (resource.declaration, resource.declaration.attributes);
+    if losses::is_new_object(declaration, content.phase) {
+        return Unplanned::new();
+    }
     // `before.stored` is the object as the server returned it, and `before.state` the state that a refresh would have
     // made of it. Both are only valid for the arguments that are named in `before.read`.
-    let before = before::before_writes(resource, exchange);
-    let mut arguments = Vec::from_iter(before::readable_arguments(declaration));
-    arguments.retain(|argument| before.read.contains(argument.name));
+    let mut before = before::before_writes(resource, exchange);
+    let arguments: Vec<_> = before::readable_arguments(declaration)
+        .filter(|argument| before.read.contains(argument.name))
+        .collect();
 
-    let is_adoption = exchange.concurrent_changes().is_adoption();
-    let creates_singleton = content.phase == Phase::Create && adoption::always_exists(declaration);
-    let mut changes = Unplanned::new();
     // The create has taken over an existing object (`on_conflict: adopt`), or has written one that always exists, such
     // as an account's settings. No plan has shown its earlier values, so every unconfigured one is compared.
-    if is_adoption || creates_singleton {
-        changes = unconfigured::find(attributes, &arguments, content.plan, &before.stored, after);
+    let is_adoption = exchange.concurrent_changes().is_adoption();
+    if is_adoption || content.phase == Phase::Create {
+        let resets = resets(resource, exchange, Evidence::MayBeReset);
+        let (plan, stored) = (content.plan, &before.stored);
+        return unconfigured::find(attributes, &arguments, plan, stored, after, &resets);
     }
-    // The prior state of an adoption lacks the collections under `members`, so it cannot show which of their changes
-    // are planned.
-    if is_adoption {
-        arguments.retain(|argument| !members::has_members(declaration, argument));
+    let evidence = losses::evidence_of_resets(exchange, written.decision);
+    let resets = resets(resource, exchange, evidence);
+    // Only a request that has an argument can undo someone else's change of it.
+    for name in arguments.iter().map(|argument| argument.name) {
+        if !resets.sent.contains(name) {
+            put(&mut before.state, name, member(content.prior, name).clone());
+        }
     }
     let sides = Sides {
         plan: content.plan,
@@ -67,44 +58,77 @@ fn changed_arguments(written: Written<'_>, after: &Value) -> Unplanned {
         before: &before.stored,
         after,
     };
-    changes.extend(unplanned::find(attributes, &arguments, content, sides));
-    changes
+    unplanned::find_lost(attributes, &arguments, content, sides, &resets)
 }
 
-/// For `on_destroy: {reset: …}`, warns of the other arguments that the reset has changed. `wanted` has the values of
+/// For `on_destroy: {reset: …}`, reports the other arguments that the reset has changed. `wanted` has the values of
 /// the reset, and `before` and `after` are the reads around it.
-pub(crate) fn warn_of_reset_on_destroy(
-    declaration: &'static Resource,
+pub(crate) fn report_reset_on_destroy(
+    resource: &RestResource,
+    exchange: &Exchange<'_>,
     wanted: &Value,
     before: &Value,
     after: &Value,
     diagnostics: &mut Diagnostics,
 ) {
-    let mut not_reset = Vec::from_iter(before::readable_arguments(declaration));
-    not_reset.retain(|argument| wanted.attribute(argument.name).is_none());
-    let changes = unconfigured::find(declaration.attributes, &not_reset, wanted, before, after);
-    warn_of_each(changes, diagnostics);
+    let attributes = resource.declaration.attributes;
+    let others: Vec<_> = before::readable_arguments(resource.declaration)
+        .filter(|argument| wanted.attribute(argument.name).is_none())
+        .collect();
+    let resets = resets(resource, exchange, Evidence::MayBeReset);
+    let lost = unconfigured::find(attributes, &others, wanted, before, after, &resets);
+    report_each(exchange, Phase::Update, lost, diagnostics);
 }
 
-fn is_within(address: &str, outer: &str) -> bool {
+pub(super) fn resets(
+    resource: &RestResource,
+    exchange: &Exchange<'_>,
+    evidence: Evidence,
+) -> Resets {
+    let mut sent = BTreeSet::new();
+    for entry in exchange.ledger().accepted() {
+        sent.extend(entry.names());
+        // A full body also has the unconfigured values, as they were read.
+        if View::of(entry.operation) == View::Whole {
+            let in_body = write::in_body(resource.declaration, entry.operation);
+            sent.extend(in_body.map(|attribute| attribute.name));
+        }
+    }
+    Resets {
+        evidence,
+        sent,
+        memory: resource.memory(),
+    }
+}
+
+pub(crate) fn is_within(address: &str, outer: &str) -> bool {
     address
         .strip_prefix(outer)
         .is_some_and(|rest| rest.is_empty() || rest.starts_with('.'))
 }
 
-pub(super) fn warn_of_each(changes: Unplanned, diagnostics: &mut Diagnostics) {
-    for address in changes {
-        warn_without_values(&address, diagnostics);
-    }
-}
-
-/// The summary has the address, because Terraform folds warnings with equal summaries.
-pub(super) fn warn_without_values(address: &str, diagnostics: &mut Diagnostics) {
-    diagnostics.warning(
-        format!("`{address}` has changed although the plan did not show it"),
-        format!(
+/// Fails the RPC for each of the `lost` addresses or paths.
+pub(crate) fn report_each(
+    exchange: &Exchange<'_>,
+    phase: Phase,
+    lost: impl IntoIterator<Item = String>,
+    diagnostics: &mut Diagnostics,
+) {
+    for address in lost {
+        let address = exchange.shown_text(&address);
+        let address = address.as_str();
+        let mut failure = Failure::new(format!(
             "For `{address}`, the API returned another value after the write than before it. If the earlier value \
-             was right, configure it."
-        ),
-    );
+             was right, configure it, or restore it outside Terraform. Then apply again."
+        ))
+        .for_maintainer(
+            "if the update resets what it omits, set its `body` to `full` or `echo` in the mapping. If the API \
+             sets this value itself, make it an attribute with `computed`.",
+        );
+        if phase == Phase::Create {
+            failure = failure.tainted();
+        }
+        let summary = format!("`{address}` has changed although the plan did not show it");
+        exchange.report_wrong_result(summary, failure, diagnostics);
+    }
 }

@@ -3,10 +3,9 @@
 //!
 //! | The server has | Result |
 //! | --- | --- |
-//! | Another value than the planned one, even a similar one, or still has a removed one | An error |
-//! | No property for a value that it has never shown, or a mask for a removed secret | A warning |
-//! | Another computed value, someone else's change, more than is configured, or a value of another type | A warning |
-//! | The planned elements in its own order, or further labels that the provider block ignores | Nothing |
+//! | Another value than the planned one, even a similar one, or still has a removed one, even as a mask | An error |
+//! | No property for a value that it has never shown, a value of another type, or further elements | A warning |
+//! | Another computed value, someone else's change, its own order, or further keys | A line in the log |
 //!
 //! ```text
 //! Error: The API did not store a value as planned
@@ -19,46 +18,52 @@
 use super::settle::Written;
 use crate::convergence::findings::{Finding, Mismatch, Significance};
 use crate::convergence::{Difference, observations};
-use crate::failure::{Failure, Observation, Trait};
+use crate::failure::{Failure, Observation, Trait, Warning};
 use crate::resource::update::unconfirmed;
 use crate::resource::wrappers::default_values::differs_only_in_ignored;
 use crate::resource::{members, write};
-use crate::value::secrets::{mask, may_be_secret};
-use crate::value::{Misfit, Resemblance, changed, declared, is_zero, member};
+use crate::value::{Misfit, changed, declared, is_zero, member};
 use crate::wire::request::{Content, Phase};
-use tfsdk::{Diagnostics, Severity, Step, Value};
+use tfsdk::{Diagnostics, Step, Value};
 
-/// The result in the table above. `stored` is the object on the server.
-pub(super) fn severity(
+/// The result in the table above.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Outcome {
+    Error,
+    Warning(Warning),
+    Silence,
+}
+
+/// `stored` is the object on the server.
+pub(super) fn outcome(
     written: Written<'_>,
     difference: &Difference,
     stored: &Value,
     misfits: &[Misfit],
-) -> Option<Severity> {
-    let (attributes, objects) = (
+) -> Outcome {
+    let (attributes, client) = (
         written.resource.declaration.attributes,
-        [written.content.plan, stored],
-    );
-    if differs_only_in_ignored(
-        attributes,
         written.exchange.client,
-        &difference.path,
-        objects,
-    ) {
-        return None;
+    );
+    let objects = [written.content.plan, stored];
+    if differs_only_in_ignored(attributes, client, &difference.path, objects) {
+        return Outcome::Silence;
     }
-    if written.exchange.client.is_inspected() || misfit_at(difference, misfits).is_some() {
-        return Some(Severity::Warning);
+    if misfit_at(difference, misfits).is_some() {
+        return Outcome::Warning(Warning::UnreadableValue);
+    }
+    if client.is_inspected() {
+        return Outcome::Warning(Warning::Waived);
     }
     match difference.significance {
-        Significance::Normalisation => None,
-        Significance::Contradiction if is_kept_change_of_others(written, difference, stored) => {
-            Some(Severity::Warning)
+        Significance::Harmless => Outcome::Silence,
+        _ if is_kept_change_of_others(written, difference, stored) => Outcome::Silence,
+        Significance::Addition => Outcome::Warning(Warning::AddedElements),
+        Significance::Unsendable => Outcome::Warning(Warning::StateOnly),
+        Significance::Contradiction if is_never_shown(written, difference, stored) => {
+            Outcome::Warning(Warning::UnreadableValue)
         }
-        Significance::Contradiction if is_shown(written, difference, stored) => {
-            Some(Severity::Error)
-        }
-        Significance::Contradiction | Significance::Unplanned => Some(Severity::Warning),
+        Significance::Contradiction => Outcome::Error,
     }
 }
 
@@ -87,28 +92,20 @@ fn is_kept_change_of_others(written: Written<'_>, difference: &Difference, store
     changed(argument, sent, planned) && !changed(argument, stored, sent)
 }
 
-/// Whether responses show the value at all.
-fn is_shown(written: Written<'_>, difference: &Difference, stored: &Value) -> bool {
-    let path = &difference.path;
-    if unconfirmed::is_omitted(written, difference, stored) {
-        // Without a read before the write, the state has what the last refresh has shown.
-        let baseline = written.exchange.pre_read().baseline();
-        let before = (baseline.as_ref()).map_or(written.content.prior, |read| &read.value);
-        return before.get(path).is_some_and(|value| !is_zero(value));
-    }
-    // Some servers return a mask also for a secret that is not set.
-    let chain = observations::chain(written.resource.declaration, path);
-    let is_masked = chain.into_iter().any(may_be_secret)
-        && matches!(path.steps().last(), Some(Step::Attribute(_)))
-        && (stored.get(path).and_then(Value::as_str)).is_some_and(mask::is_mask);
-    !(difference.mismatch == Mismatch::Kept && is_masked)
+/// Whether responses lack the property, also before the write.
+fn is_never_shown(written: Written<'_>, difference: &Difference, stored: &Value) -> bool {
+    // Without a read before the write, the state has what the last refresh has shown.
+    let baseline = written.exchange.pre_read().baseline();
+    let before = (baseline.as_ref()).map_or(written.content.prior, |read| &read.value);
+    unconfirmed::is_omitted(written, difference, stored)
+        && before.get(&difference.path).is_none_or(is_zero)
 }
 
 /// Reports one difference between the plan and the `stored` object, whose response had the `misfits`.
 pub(super) fn report(
     written: Written<'_>,
     difference: &Difference,
-    severity: Severity,
+    outcome: Outcome,
     (stored, misfits): (&Value, &[Misfit]),
     diagnostics: &mut Diagnostics,
 ) -> Finding {
@@ -136,14 +133,15 @@ pub(super) fn report(
     let cause = Cause::of(written, difference, &argument, stored);
     let name = exchange.shown_text(&path.to_string());
     let what = describe(name.as_str(), difference, &argument) + cause.explanation();
-    if severity == Severity::Warning {
+    if let Outcome::Warning(warning) = outcome {
         let detail = Failure::new(what)
-            .advise(advice_after_warning(difference, &argument))
+            .advise(advice_after_warning(written, difference, &argument))
             .suggest(declaration.type_name, observation);
         let (summary, detail) = (cause.summary(), detail.to_string());
-        match exchange.client.is_inspected() {
-            true => diagnostics.attribute_warning(path.clone(), summary, detail),
-            false => diagnostics.warning(summary, detail),
+        if warning == Warning::Waived {
+            warning.report_at(path.clone(), summary, detail, diagnostics);
+        } else {
+            warning.report(summary, detail, diagnostics);
         }
         return finding;
     }
@@ -208,7 +206,6 @@ impl<'a> Argument<'a> {
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Cause {
     /// It has stored something that may mean the same: another spelling, another order or further elements.
-    /// The `resemblance` of the difference says which.
     Similar,
     /// Someone else has changed it since the plan, and the update has kept that.
     ChangedByOthers,
@@ -302,7 +299,7 @@ fn advice_after_error(argument: &Argument<'_>, cause: Cause) -> &'static str {
     match cause {
         Cause::ChangedByOthers | Cause::NotSent => "Apply again to restore the planned value.",
         _ if argument.is_removed() => {
-            "Configure that value again, or clear it outside Terraform. If it is the API's default, apply again."
+            "If it is the API's default, configure it. Otherwise clear it outside Terraform."
         }
         _ => "Run `terraform plan` to see it, and configure a value that the API keeps.",
     }
@@ -323,21 +320,23 @@ fn accepting_fact(difference: &Difference, argument: &Argument<'_>) -> (&'static
     }
 }
 
-fn advice_after_warning(difference: &Difference, argument: &Argument<'_>) -> &'static str {
-    match difference.resemblance {
-        Resemblance::Extended => {
-            "The next plan shows the added elements. Configure them, or apply that plan to remove them."
+fn advice_after_warning(
+    written: Written<'_>,
+    difference: &Difference,
+    argument: &Argument<'_>,
+) -> &'static str {
+    let chain = observations::chain(written.resource.declaration, &difference.path);
+    let is_create_only = chain.iter().any(|attribute| attribute.replaces);
+    match difference.significance {
+        Significance::Addition | Significance::Unsendable if is_create_only => {
+            "No update can change it, so plans show no diff. Check the object in the API."
         }
-        Resemblance::Rearranged => {
-            "Plans show no diff for this pair, and this warning is not repeated. If the meaning differs, configure \
-             a value that the API keeps."
+        Significance::Addition => {
+            "The next plan shows the added elements. Configure them, or apply that plan to remove them."
         }
         _ if argument.config.is_some() => {
             "If the next plan shows a diff, configure a value that the API keeps."
         }
-        _ if argument.is_removed() => {
-            "If the next plan shows a diff, configure the API's value, or clear it outside Terraform."
-        }
-        _ => "Run `terraform apply -refresh-only` to record the API's value.",
+        _ => "Run `terraform plan` to see whether that causes a diff.",
     }
 }

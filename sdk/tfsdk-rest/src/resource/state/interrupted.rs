@@ -46,12 +46,14 @@ pub(crate) fn learn_from_last_response(
         stored: &stored,
     };
     let compared = compare_first_write(attributes, values);
-    // A value that is only similar may mean something else, and nothing has warned of it. So nothing is learned then,
+    // A value that is only similar may mean something else, and nothing has reported it. So nothing is learned then,
     // and the next plan shows the difference.
     let mut similar = compared.similar.iter();
-    let mut memory = match similar.all(|one| one.significance == Significance::Normalisation) {
-        true => compared.learned,
-        false => Memory::default(),
+    let is_harmless = similar.all(|difference| difference.significance == Significance::Harmless);
+    let mut memory = if is_harmless {
+        compared.learned
+    } else {
+        Memory::default()
     };
     // The next read and write must allow for changes that no read has shown.
     memory.mark_missed_write();

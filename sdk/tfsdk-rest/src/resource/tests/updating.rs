@@ -72,15 +72,14 @@ async fn a_put_sends_what_is_planned() {
 async fn only_what_was_sent_can_contradict_the_plan() {
     let refused =
         "The API did not store a value as planned: The API returns another value for `name`";
-    let unsent = "The API has a value that was not planned: The API returns another value for `mode` than was \
-                  planned. The read before the update showed that someone else has changed it since the plan.";
     let changed = TEA.replace("Tea", "Coffee").replace("auto", "manual");
-    for (answered, start) in [(TEA.to_owned(), refused), (changed, unsent)] {
+    for (answered, start) in [(TEA.to_owned(), refused), (changed, "")] {
         let mock = Mock::start(move |_| answer(200, answered.clone())).await;
         let response = change(&Front::new(&BY_PATCH, &mock).await).await;
         let said = text(&response.diagnostics);
         assert!(said.starts_with(start), "{said}");
         assert_eq!(response.diagnostics.has_errors(), start == refused);
+        assert_eq!(said.is_empty(), start.is_empty(), "{said}");
     }
 }
 

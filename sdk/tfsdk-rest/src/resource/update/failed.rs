@@ -27,7 +27,7 @@ use std::sync::Arc;
 use tfsdk::Value;
 use tfsdk::resource::UpdateResponse;
 
-/// Sets the state and the warnings in `response`, and returns `failure` with a sentence on what earlier requests have
+/// Sets the state and the further errors in `response`, and returns `failure` with a sentence on what earlier requests have
 /// updated. `members` tracks the collections whose elements have requests of their own.
 pub(super) async fn complete_state(
     update: Update<'_>,
@@ -44,8 +44,8 @@ pub(super) async fn complete_state(
         Box::pin(rename::follow_doubtful_rename(update, state)).await;
     }
     if ledger.has_written() {
-        after_failure::warn_of_reset(resource, exchange, content, diagnostics);
-        Box::pin(erased::warn_of_erased(
+        after_failure::report_resets(resource, exchange, content, diagnostics);
+        Box::pin(erased::report_erased(
             resource,
             exchange,
             state,

@@ -1,22 +1,23 @@
-//! Warns when an update stores an argument in the state without sending it. This happens after an import, to arguments
+//! Checks the arguments that an update stores in the state without sending them. This happens after an import, to those
 //! that only a create takes and that the document says no read returns.
 //!
-//! | Configured, and null in the imported state | The object | Warning |
+//! | Configured, and null in the imported state | The object | Result |
 //! | --- | --- | --- |
-//! | `role = "admin"` | `{"roles": ["user"]}`, as `namesakes` finds | It has another value |
-//! | `role = "admin"` | `{"roles": ["admin"]}`, or no such property | None |
-//! | `password = "…"` | Cannot be compared | It was neither sent nor checked |
+//! | `role = "admin"` | `{"roles": ["user"]}`, as `namesakes` finds | An error, and the state keeps null |
+//! | `role = "admin"` | `{"roles": ["admin"]}`, or no such property | Nothing |
+//! | `password = "…"` | Cannot be compared | A warning |
 
 use super::namesakes;
 use crate::convergence::is_unread;
 use crate::declaration::{Attribute, Kind};
 use crate::exchange::ledger::Ledger;
+use crate::failure::{Failure, Warning};
 use crate::resource::plan::write_only_versions;
 use crate::resource::preserve::reads;
 use crate::resource::state::settle::Written;
 use crate::resource::write::{self, DESCEND, SKIP_MEMBERS};
-use crate::value::at;
 use crate::value::secrets::may_be_secret;
+use crate::value::{at, places};
 use crate::wire;
 use crate::wire::request::address;
 use tfsdk::value::json::Json;
@@ -24,6 +25,7 @@ use tfsdk::{AttributePath, Diagnostics, Value};
 
 /// A configured value that the state gets without a request.
 pub(super) struct Unsent<'a> {
+    address: String,
     pub path: AttributePath,
     pub attribute: &'static Attribute,
     pub value: &'a Value,
@@ -31,8 +33,12 @@ pub(super) struct Unsent<'a> {
 }
 
 /// Runs after an accepted update. Warns of each unsent secret, and reads the object once to check the other unsent
-/// values.
-pub(super) async fn warn_of_unsent(written: Written<'_>, diagnostics: &mut Diagnostics) {
+/// values. Those that it contradicts leave `state`, and the result is the error for the first.
+pub(super) async fn check_unsent(
+    written: Written<'_>,
+    state: &mut Value,
+    diagnostics: &mut Diagnostics,
+) -> Option<Failure> {
     let (secrets, comparable): (Vec<_>, Vec<_>) = unsent_values(written)
         .into_iter()
         .partition(|unsent| unsent.is_secret);
@@ -40,7 +46,7 @@ pub(super) async fn warn_of_unsent(written: Written<'_>, diagnostics: &mut Diagn
         warn_of_unchecked(secret.path, diagnostics);
     }
     if comparable.is_empty() {
-        return;
+        return None;
     }
     let read = Box::pin(reads::read_object(
         written.resource,
@@ -48,11 +54,15 @@ pub(super) async fn warn_of_unsent(written: Written<'_>, diagnostics: &mut Diagn
         written.known,
     ))
     .await;
-    if let Ok(Some(read)) = read {
-        for unsent in &comparable {
-            warn_if_contradicted(written, unsent, read.json(), diagnostics);
+    let read = read.ok().flatten()?;
+    let mut first = None;
+    for unsent in &comparable {
+        if let Some(failure) = contradiction(written, unsent, read.json()) {
+            places::clear(state, &unsent.address);
+            first.get_or_insert(failure);
         }
     }
+    first
 }
 
 /// The configured values that the prior state lacked, or had as a mask, and that no request has set.
@@ -96,6 +106,7 @@ fn unsent_values<'a>(written: Written<'a>) -> Vec<Unsent<'a>> {
         if is_unsent {
             let path = write_only_versions::path(&address);
             unsent.push(Unsent {
+                address,
                 path,
                 attribute,
                 value,
@@ -123,26 +134,18 @@ fn warn_of_unchecked(path: AttributePath, diagnostics: &mut Diagnostics) {
         "`{path}` is now in the state, but only a create can send it and no read shows it, so the object may have \
          another value. If it does, replace the object with `terraform apply -replace`."
     );
-    diagnostics.attribute_warning(path, summary, detail);
+    Warning::StateOnly.report_at(path, summary, detail, diagnostics);
 }
 
-fn warn_if_contradicted(
-    written: Written<'_>,
-    unsent: &Unsent<'_>,
-    object: &Json,
-    diagnostics: &mut Diagnostics,
-) {
+fn contradiction(written: Written<'_>, unsent: &Unsent<'_>, object: &Json) -> Option<Failure> {
     let (exchange, attributes) = (written.exchange, written.resource.declaration.attributes);
-    let Some(property) = namesakes::contradiction(attributes, unsent, object) else {
-        return;
-    };
-    let detail = format!(
-        "The API returns another value at `{}` than is configured for `{}`. No update can set it, so the state now \
-         has the configured value and the object keeps its own. Change it outside Terraform, or replace the object \
-         with `terraform apply -replace`.",
+    let property = namesakes::contradiction(attributes, unsent, object)?;
+    let failure = Failure::new(format!(
+        "The API returns another value at `{}` than is configured for `{}`, and no update can set it. Change the \
+         configuration or the object, or replace the object with `terraform apply -replace`.",
         exchange.shown_text(&property.pointer),
         unsent.path,
-    );
+    ));
     let summary = "The object has another value than the configuration";
-    diagnostics.attribute_warning(unsent.path.clone(), summary, detail);
+    Some(failure.at(unsent.path.clone()).with_summary(summary))
 }

@@ -35,11 +35,11 @@ use tfsdk::resource::UpdateResponse;
 struct Problems {
     /// The attributes with a new secret that the plan did not expect.
     renewed_secrets: Vec<&'static str>,
-    /// Whether removed values may remain that no plan would show.
-    has_leftovers: bool,
+    /// The error for a change that the next apply must try again, such as a removal that no refresh would show.
+    unapplied: Option<Failure>,
 }
 
-/// Sets the new state in `response`. Fails if removed values may remain, if a repair has left the object in a failed
+/// Sets the new state in `response`. Fails if a change was not applied, if a repair has left the object in a failed
 /// status, or if a secret was renewed against the plan.
 pub(super) async fn verify(
     written: Written<'_>,
@@ -51,12 +51,10 @@ pub(super) async fn verify(
     // All requests were accepted, so the values that earlier updates left unconfirmed are settled.
     resource.private.get().unconfirmed.clear();
     let problems = compare_with_plan(written, progress, response).await?;
-    if problems.has_leftovers {
-        // The next apply must try the removal again, so nothing is learned from this one.
+    if let Some(failure) = problems.unapplied {
+        // The next apply starts from the same point, so nothing is learned from this one.
         resource.private.get().memory = prior_memory;
-        return Err(Failure::new(
-            "The update was accepted, but removed values may remain. The state keeps them, so plan and apply again.",
-        ));
+        return Err(failure);
     }
     check::check_carried(resource, exchange, decision, Some(&mut response.state))?;
     // Fails if the wait after a repair has failed.
@@ -105,9 +103,13 @@ async fn compare_with_plan(
     let written = Written { content, ..written };
     let settled = settle::settle(written, stored, diagnostics).await;
     response.state = settled.state;
-    problems.has_leftovers = settled.has_leftovers;
-    unsent::warn_of_unsent(written, diagnostics).await;
-    erased::warn_of_erased(resource, exchange, known, decision, diagnostics).await;
+    problems.unapplied = unsent::check_unsent(written, &mut response.state, diagnostics).await;
+    if settled.has_leftovers {
+        problems.unapplied = Some(Failure::new(
+            "The update was accepted, but removed values may remain. The state keeps them, so plan and apply again.",
+        ));
+    }
+    erased::report_erased(resource, exchange, known, decision, diagnostics).await;
     Ok(problems)
 }
 

@@ -1,19 +1,19 @@
 //! Decides whether a secret in the response to a write is new. Reads omit or mask it, so the state has the only copy.
 //!
-//! | The response has, in place of `kq7Zt2Lw` | The state gets |
-//! | --- | --- |
-//! | Its mask, its digest, or a hash such as `$2a$…` | The old value |
-//! | A string with the shape of a digest, such as 64 hexadecimal digits | The old value, with a warning |
-//! | Any other value, if the attribute is `volatile` | That value |
-//! | `Pz1Lq8Wm`, which has the same format, with the safeguard `renewed_secrets` | That value |
-//! | Anything else | The old value, with a warning |
+//! | The response has, in place of the secret | The state gets | The apply |
+//! | --- | --- | --- |
+//! | Its mask, its digest, or a hash such as `$2a$…` | The old value | Succeeds |
+//! | A string with the shape of a digest, such as 64 hexadecimal digits, which the secret does not have | The old value | Succeeds |
+//! | Any other value, if the attribute is `volatile` | That value | Succeeds |
+//! | A value of the same format that is not that of a digest | That value | Fails if its plan showed the old one |
+//! | Anything else | The old value | Fails |
 //!
 //! The old value wins in a doubt, because a server that renews the secret in each update will issue another.
 
 use crate::convergence::renew_secrets;
 use crate::declaration::{Attribute, Kind, Plan, Resource, Safeguard};
 use crate::exchange::Exchange;
-use crate::failure::{Failure, Observation, Trait};
+use crate::failure::{Failure, Observation, Trait, Warning};
 use crate::value::secrets::{derived, mask};
 use crate::value::{at, is_empty, member, put};
 use tfsdk::{Diagnostics, Value};
@@ -44,7 +44,11 @@ pub(crate) fn take(
         }
     }
     for (address, _) in differing_secrets(attributes, "", [read, state, &returned]) {
-        warn_of_other_value(declaration, address, diagnostics);
+        if derived::may_be_digest_of(at(state, &address), at(&returned, &address)) {
+            exchange.log(&format!("the API returned a digest for `{address}`"));
+        } else {
+            report_other_value(declaration, exchange, address, diagnostics);
+        }
     }
     let names = attributes.iter().map(|attribute| attribute.name);
     names
@@ -52,9 +56,11 @@ pub(crate) fn take(
         .collect()
 }
 
-/// Gives `state` back the secrets from `before` for which the response to a follow-up had only a hash or a digest.
+/// Gives `state` back the secrets from `before` for which the response to a follow-up had only a hash or a digest. One
+/// of the secret's own format counts as a new secret if the request `may_rotate`.
 pub(super) fn restore_digested(
     attributes: &'static [Attribute],
+    may_rotate: bool,
     before: &Value,
     state: &mut Value,
 ) {
@@ -70,9 +76,14 @@ pub(super) fn restore_digested(
             continue;
         }
         if let Kind::Object(members) = attribute.kind {
-            restore_digested(members, old, &mut new);
-        } else if (is_long(&new) && is_hash_of(old, &new)) || derived::may_be_digest_of(old, &new) {
-            new.clone_from(old);
+            restore_digested(members, may_rotate, old, &mut new);
+        } else {
+            let is_expected = may_rotate || attribute.plan == Plan::ChangesOnUpdate;
+            let is_hash = is_long(&new) && is_hash_of(old, &new);
+            let is_in_doubt = !is_expected && new.as_str().is_some_and(derived::looks_like_digest);
+            if is_hash || is_in_doubt || derived::may_be_digest_of(old, &new) {
+                new.clone_from(old);
+            }
         }
         put(state, attribute.name, new);
     }
@@ -103,13 +114,22 @@ fn differing_secrets(
 }
 
 fn is_renewal(exchange: &Exchange<'_>, attribute: &Attribute, old: &Value, new: &Value) -> bool {
+    if attribute.plan == Plan::ChangesOnUpdate {
+        return !derived::may_be_digest_of(old, new);
+    }
+    // A keyed digest of a secret with the shape of one looks just like a new secret.
+    let is_evidently_new =
+        |(new, old)| derived::has_same_format(new, old) && !derived::looks_like_digest(new);
     let texts = new.as_str().zip(old.as_str());
-    let has_same_format = texts.is_none_or(|(new, old)| derived::has_same_format(new, old));
-    (attribute.plan == Plan::ChangesOnUpdate && !derived::may_be_digest_of(old, new))
-        || (has_same_format && exchange.has(Safeguard::RenewedSecrets))
+    texts.is_none_or(is_evidently_new) && exchange.has(Safeguard::RenewedSecrets)
 }
 
-fn warn_of_other_value(declaration: &Resource, address: String, diagnostics: &mut Diagnostics) {
+fn report_other_value(
+    declaration: &Resource,
+    exchange: &Exchange<'_>,
+    address: String,
+    diagnostics: &mut Diagnostics,
+) {
     let summary = format!("`{address}` may be outdated");
     let detail = Failure::new(format!(
         "The API returned another value for `{address}`, which may be a new secret or only stand for the old one. \
@@ -118,7 +138,12 @@ fn warn_of_other_value(declaration: &Resource, address: String, diagnostics: &mu
     let line = Observation::Attribute(address, Trait::ComputedChanged);
     let condition = "updates renew this secret";
     let detail = detail.suggest_if(condition, declaration.type_name, &line);
-    diagnostics.warning(summary, detail.to_string());
+    if exchange.has(Safeguard::RenewedSecrets) {
+        let otherwise = "Otherwise give the resource `safeguards: {renewed_secrets: false}`.";
+        exchange.report_wrong_result(summary, detail.also_for_maintainer(otherwise), diagnostics);
+    } else {
+        Warning::Waived.report(summary, detail.to_string(), diagnostics);
+    }
 }
 
 /// Fails if secrets that the plan showed as unchanged were `renewed`, since other resources have got the old ones.

@@ -44,12 +44,16 @@ pub(crate) fn may_be_digest_of(secret: &Value, returned: &Value) -> bool {
     })
 }
 
-/// Whether `text` has the length and the alphabet of an MD5 or SHA digest, in hexadecimal digits or padded Base64.
-fn looks_like_digest(text: &str) -> bool {
+/// Whether `text` has the length and the alphabet of an MD5 or SHA digest, in hexadecimal digits or Base64.
+pub(crate) fn looks_like_digest(text: &str) -> bool {
     let is_hex = text.chars().all(|sign| sign.is_ascii_hexdigit());
     match text.len() {
         32 | 40 | 64 | 96 | 128 => is_hex,
         24 | 28 | 44 | 88 => text.ends_with('='),
+        43 | 86 => {
+            BASE64_STANDARD_NO_PAD.decode(text).is_ok()
+                || BASE64_URL_SAFE_NO_PAD.decode(text).is_ok()
+        }
         _ => false,
     }
 }

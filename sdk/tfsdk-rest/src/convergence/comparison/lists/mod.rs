@@ -45,7 +45,7 @@ impl Comparison<'_> {
         let mut pairs = self.pair_elements(list, counterparts);
         let order_counts = self.order_counts(list, counterparts, &pairs);
 
-        // `Equal`, unless the server has reordered or extended the list in a way that a write must warn of.
+        // `Equal`, unless the server has reordered or extended the list.
         let grade = match counterparts {
             Some(counterparts) => {
                 self.accept_server_changes(list, counterparts, order_counts, &mut pairs)
@@ -77,8 +77,7 @@ impl Comparison<'_> {
         collection(list.kind, values.collect())
     }
 
-    /// Accepts the order and the elements that the server itself has given to the list. A write warns unless the result
-    /// is `Equal`.
+    /// Accepts the order and the elements that the server itself has given to the list. Returns their grade.
     fn accept_server_changes(
         &mut self,
         list: &Node<'_>,
@@ -148,7 +147,7 @@ impl Comparison<'_> {
     }
 
     /// Empties `pairs.extra` if the server has added those elements by itself, such as a default rule. Returns `Equal`
-    /// unless the write must warn of them.
+    /// unless they are new.
     ///
     /// The extra elements together are compared like one value that the server has filled in. Its memory key is that of
     /// the list with `/-`, as in `/rules/-`.

@@ -29,7 +29,7 @@ impl Comparison<'_> {
         let Some(counterparts) = counterparts else {
             return true;
         };
-        if self.is_learning() && self.shows_reordering(list, counterparts, pairs) {
+        if self.is_learning && self.shows_reordering(list, counterparts, pairs) {
             self.learn(list, Fact::Unordered);
             return false;
         }
@@ -53,8 +53,8 @@ impl Comparison<'_> {
         !has_old_order || self.memory.has_missed_write()
     }
 
-    /// Whether the write must warn that the server has reordered the configured objects. Also records that the server
-    /// does so. There is no warning if the order has no meaning, or if an earlier write of the same list has warned.
+    /// Whether the write shows that the server reorders the configured objects, which it also records. That is nothing
+    /// new if the order has no meaning, or if an earlier write of the same list has shown it.
     pub(super) fn has_new_order(
         &mut self,
         list: &Node<'_>,
@@ -67,14 +67,14 @@ impl Comparison<'_> {
             (Kind::List(_), Equality::MatchedBy(_))
         );
         let has_order = list.is_ordered() || is_matched_by_key;
-        let is_written = self.is_learning() && !list.within.omitted;
+        let is_written = self.is_learning && !list.within.omitted;
         if !has_order || !is_written || pairs.are_in_order() {
             return false;
         }
         self.learn(list, Fact::Unordered);
         let unmoved = (0..counterparts.priors.len()).map(Some);
         let is_same_list = unmoved.eq(counterparts.prior_positions.iter().copied());
-        let has_warned = is_same_list && self.is_unordered(list);
-        !has_warned
+        let is_known = is_same_list && self.is_unordered(list);
+        !is_known
     }
 }

@@ -92,7 +92,7 @@ impl Comparison<'_> {
             return None;
         }
         let expected = elements(list.expected);
-        if !self.is_learning() {
+        if !self.is_learning {
             // A read expects the state, to which the memory belongs.
             return Some(Counterparts {
                 configs: expected.to_vec(),
@@ -137,7 +137,7 @@ impl Comparison<'_> {
             }
             _ => {
                 pairing.by_content(pairs_rest_by_order);
-                if counterparts.is_some() && !self.is_learning() {
+                if counterparts.is_some() && !self.is_learning {
                     self.unpair_rewritten(list, &mut pairing.partners);
                 }
             }

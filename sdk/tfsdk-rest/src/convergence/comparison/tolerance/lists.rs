@@ -10,7 +10,7 @@
 //! ["a", "b"]     ["a"]         ["a", "b"]         Different: the removal was ignored
 //! ```
 //!
-//! `Rearranged` is accepted with one warning. Added elements (`Extended`) show in the next plan, and `Different` is
+//! `Rearranged` is accepted. Added elements (`Extended`) show in the next plan, and `Different` is
 //! drift. From worst to best, the grades are `Different`, `Extended`, `Similar`, `Rearranged` and `Equal`, so `min`
 //! caps a grade.
 

@@ -252,7 +252,7 @@ impl<'a> WrittenValue<'a> {
         is_unsent && self.stored_before.is_null() && !is_zero(self.stored)
     }
 
-    /// Grades a key that only the server has. It is a failed removal, or an addition that needs at least one warning.
+    /// Grades a key that only the server has. It is a failed removal, or the server's addition.
     fn grade_unsent_key(self) -> Resemblance {
         let is_removal_ignored = !self.sent_before.is_null() && self.stored == self.stored_before;
         if is_removal_ignored {
@@ -262,7 +262,7 @@ impl<'a> WrittenValue<'a> {
     }
 
     /// Whether the server still shows a mask or hash for a removed secret.
-    pub(super) fn keeps_secret(self) -> bool {
+    fn keeps_secret(self) -> bool {
         let is_removed = self.is_secret && self.sent.is_null() && !self.sent_before.is_null();
         is_removed && self.stored.as_str().is_some_and(mask::is_stand_in)
     }

@@ -12,13 +12,13 @@ use super::observe::observe;
 use super::refresh::refreshed;
 use super::{Observed, Written};
 use crate::convergence::findings::Mismatch;
-use crate::convergence::{Difference, Leniency, keep_secrets};
+use crate::convergence::{Difference, keep_secrets};
 use crate::exchange::check_types;
 use crate::resource::read;
-use crate::resource::state::differences;
+use crate::resource::state::differences::{self, Outcome};
 use crate::resource::waiting::consistency;
 use crate::value::{Misfit, member};
-use tfsdk::{Severity, Step};
+use tfsdk::Step;
 
 /// Returns the comparison of the last read. A read that fails leaves the earlier one.
 pub(super) async fn read_while_lagging(
@@ -29,16 +29,22 @@ pub(super) async fn read_while_lagging(
     let (declaration, exchange) = (written.resource.declaration, written.exchange);
     let mut retries = consistency::retries_before_error(declaration, exchange);
     while may_lag(written, &observed, misfits) && retries.pause().await {
-        let Ok(Some(mut found)) = read::fetch(declaration, exchange, written.known).await else {
+        let Some(later) = read_again(written, &observed).await else {
             break;
         };
-        if check_types(exchange, &found).is_err() {
-            break;
-        }
-        keep_secrets(declaration.attributes, &observed.stored, &mut found.value);
-        observed = observe(written, found.value, Leniency::Usual);
+        observed = later;
     }
     observed
+}
+
+/// The comparison of a new read; `None` if that fails.
+pub(super) async fn read_again(written: Written<'_>, earlier: &Observed) -> Option<Observed> {
+    let (declaration, exchange) = (written.resource.declaration, written.exchange);
+    let read = read::fetch(declaration, exchange, written.known).await;
+    let mut found = read.ok().flatten()?;
+    check_types(exchange, &found).ok()?;
+    keep_secrets(declaration.attributes, &earlier.stored, &mut found.value);
+    Some(observe(written, found.value))
 }
 
 fn may_lag(written: Written<'_>, observed: &Observed, misfits: &[Misfit]) -> bool {
@@ -47,8 +53,7 @@ fn may_lag(written: Written<'_>, observed: &Observed, misfits: &[Misfit]) -> boo
         return false;
     }
     observed.compared.differences.iter().any(|difference| {
-        differences::severity(written, difference, &observed.stored, misfits)
-            == Some(Severity::Error)
+        differences::outcome(written, difference, &observed.stored, misfits) == Outcome::Error
             && is_as_before(written, difference, observed)
     })
 }

@@ -4,7 +4,6 @@
 //!
 //! If `size = 2` was planned and the server has 1 even after the repair, the apply fails, and the state gets the 1.
 //!
-//! A *survivor* is a value that the configuration lacks and no request has removed, and that the server may have set.
 //! The *findings* are the differences that remain after the write.
 //!
 //! | Question | Module |
@@ -13,25 +12,22 @@
 //! | How does the object differ from the plan? | `observe` |
 //! | Which repairs are sent? | `repairs` |
 //! | Does a later read show the write? | `lag` |
-//! | Which remaining values count as the server's own? | `survivors` |
-//! | Which hidden flags has the server turned off? | `lowered` |
 //! | Which removed arguments have kept their value? | `not_reset` |
 //! | What replaces an unknown value that no read returns? | `unknown` |
 
 mod lag;
-mod lowered;
 mod not_reset;
 mod observe;
 mod refresh;
 mod repairs;
-mod survivors;
 mod unknown;
 
 pub(crate) use refresh::{managed_part, next_refresh, refreshed};
 pub(crate) use unknown::{fill_unknown, fill_unreturned, plan_or_prior};
 
-use super::differences;
-use crate::convergence::{Compared, Leniency, compare_refresh, unite_subsets};
+use super::differences::{self, Outcome};
+use crate::convergence::unplanned::Unplanned;
+use crate::convergence::{Compared, compare_refresh, mark_unremoved, observations, unite_subsets};
 use crate::exchange::Exchange;
 use crate::resource::RestResource;
 use crate::resource::preserve::repeat;
@@ -40,7 +36,7 @@ use crate::resource::update::{shown, unconfirmed};
 use crate::value::Misfit;
 use crate::wire::request::{Content, Decision};
 use crate::wire::response::Decoded;
-use tfsdk::{Diagnostics, Severity, Value};
+use tfsdk::{Diagnostics, Value};
 
 /// An accepted create or update.
 #[derive(Clone, Copy)]
@@ -83,22 +79,24 @@ pub(crate) async fn settle(
     // This checks the elements that others have in a shared collection, before the comparison drops them.
     losses::note_lost_foreign(written, &stored.value);
     let mut observed = observe::observe_in_any_order(written, stored.value).await;
-    let mut repairs = repairs::send_repairs(written, &mut observed, diagnostics).await;
+    let mut repairs = repairs::send_repairs(written, &mut observed).await;
     let misfits = repairs.misfits.take().unwrap_or(stored.misfits);
     let mut observed = Box::pin(lag::read_while_lagging(written, observed, &misfits)).await;
 
-    if survivors::needs_another_apply(written, &repairs) {
-        // One failed repair does not show that the server insists on the survivors. With this mark, the next apply
-        // accepts those that it cannot remove either.
-        observed.compared.learned.mark_missed_write();
-    } else {
-        observed = survivors::accept_survivors(written, observed, diagnostics);
-        // A read that lacks a change of the update may lag. The comparison is then repeated, and learns nothing about
-        // the unchanged values.
-        if shown::may_be_stale(written, &observed) {
-            written.may_be_stale = true;
-            observed = observe::observe(written, observed.stored, Leniency::Survivors);
-        }
+    let mut lost = unplanned::lost_arguments(written, &observed.stored);
+    // The response to a write may have empty values where a read has the real ones.
+    if !lost.is_empty()
+        && !written.exchange.pre_read().is_read_since_write()
+        && let Some(read) = Box::pin(lag::read_again(written, &observed)).await
+    {
+        observed = read;
+        lost = unplanned::lost_arguments(written, &observed.stored);
+    }
+    // A read that lacks a change of the update may lag. The comparison is then repeated, and learns nothing about the
+    // unchanged values.
+    if shown::may_be_stale(written, &observed) {
+        written.may_be_stale = true;
+        observed = observe::observe(written, observed.stored);
     }
     // Later updates then know that the server blanks whatever their bodies omit.
     if repairs.proves_resets {
@@ -108,49 +106,60 @@ pub(crate) async fn settle(
         observed.compared.learned.mark_blanks_omitted();
     }
 
-    // `warned` has the addresses that need no further warning as unplanned changes.
-    let mut warned = repairs.warned;
-    warned.extend(lowered::warn_of_lowered(written, &observed, diagnostics));
-    unplanned::warn_of_unplanned(written, &observed, warned, diagnostics);
     // A sent value that the response lacks altogether may be stored all the same, so it is recorded as unconfirmed.
     unconfirmed::note_omitted(written, &observed.compared.differences, &observed.stored);
+    report(written, &mut observed, lost, &misfits, diagnostics);
+    repairs.report_failures(written, &observed, diagnostics);
     Settled {
-        state: report_and_save(written, observed, &misfits, diagnostics),
+        state: save(written, observed, diagnostics.has_errors()),
         has_leftovers: repairs.has_leftovers,
     }
 }
 
-/// Reports each remaining difference, and saves the findings and the new memory. Returns the state.
-fn report_and_save(
+/// Reports each remaining difference and each `lost` argument, and saves the findings.
+fn report(
     written: Written<'_>,
-    observed: Observed,
+    observed: &mut Observed,
+    mut lost: Unplanned,
     misfits: &[Misfit],
     diagnostics: &mut Diagnostics,
-) -> Value {
-    let not_reset = not_reset::not_reset(written, &observed);
-    let Compared {
-        value: mut state,
-        differences,
-        similar,
-        mut learned,
-    } = observed.compared;
-    let (mut findings, mut has_failed) = (Vec::new(), false);
-    for difference in differences.iter().chain(&not_reset).chain(&similar) {
-        let Some(severity) = differences::severity(written, difference, &observed.stored, misfits)
-        else {
-            let path = &difference.path;
-            written
-                .exchange
-                .log(&format!("accepted the API's value for `{path}`"));
+) {
+    let (declaration, exchange) = (written.resource.declaration, written.exchange);
+    let not_reset = not_reset::not_reset(written, observed);
+    let Observed { stored, compared } = observed;
+    let remaining = compared.differences.iter().chain(&not_reset);
+    let mut findings = Vec::new();
+    for difference in remaining.chain(&compared.similar) {
+        let path = &difference.path;
+        let outcome = differences::outcome(written, difference, stored, misfits);
+        if outcome == Outcome::Silence {
+            exchange.log(&format!("accepted the API's value for `{path}`"));
             continue;
-        };
-        has_failed |= severity == Severity::Error;
-        let response = (&observed.stored, misfits);
-        let finding = differences::report(written, difference, severity, response, diagnostics);
+        }
+        if outcome == Outcome::Error {
+            let memory = &mut compared.learned;
+            mark_unremoved(declaration.attributes, written.content, path, memory);
+        }
+        let reported = observations::address(declaration, path);
+        lost.retain(|address| !unplanned::is_within(address, &reported));
+        let response = (&*stored, misfits);
+        let finding = differences::report(written, difference, outcome, response, diagnostics);
         findings.push(finding);
     }
-    // Terraform accepts a state that differs from the plan only with an error.
-    if has_failed {
+    written.resource.private.get().findings = findings;
+    unplanned::report_each(exchange, written.content.phase, lost, diagnostics);
+    // This keeps `after_failure` from comparing the arguments again.
+    exchange.concurrent_changes().mark_reported();
+}
+
+/// Saves the new memory, and returns the state. Terraform accepts one that differs from the plan only with an error.
+fn save(written: Written<'_>, observed: Observed, has_errors: bool) -> Value {
+    let Compared {
+        value: mut state,
+        mut learned,
+        ..
+    } = observed.compared;
+    if has_errors {
         let attributes = written.resource.declaration.attributes;
         // A refresh shows only the members of a subset that the state has, so it needs the removed ones.
         unite_subsets(attributes, written.content.prior, &mut state);
@@ -158,8 +167,6 @@ fn report_and_save(
         moves.apply(&mut learned);
         state = refreshed;
     }
-    let mut record = written.resource.private.get();
-    record.findings = findings;
-    record.memory = learned.into();
+    written.resource.private.get().memory = learned.into();
     state
 }

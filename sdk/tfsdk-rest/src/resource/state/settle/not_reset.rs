@@ -12,9 +12,8 @@ use super::refresh::{next_refresh, refreshed};
 use super::{Observed, Written};
 use crate::convergence::findings::Significance;
 use crate::convergence::{Against, Difference, compare, observations};
-use crate::declaration::{Attribute, Clear, Kind, Resource};
+use crate::declaration::{Attribute, Kind, Resource};
 use crate::value::{is_zero, member};
-use crate::wire::request::View;
 use tfsdk::{AttributePath, Value};
 
 /// Compares the object with a plan that has null for each removed argument, and returns the differences in which the
@@ -57,21 +56,9 @@ pub(super) fn not_reset(written: Written<'_>, observed: &Observed) -> Vec<Differ
         })
     });
     for difference in &mut differences {
-        difference.significance = match has_sure_removal(declaration, &difference.path) {
-            true => Significance::Unplanned,
-            false => Significance::Contradiction,
-        };
+        difference.significance = Significance::Contradiction;
     }
     differences
-}
-
-/// Whether the document says how to reset the value: by null, or by a whole object without it. A value that stays is
-/// then probably the default itself.
-fn has_sure_removal(declaration: &'static Resource, path: &AttributePath) -> bool {
-    let attribute = observations::chain(declaration, path).pop();
-    let update = declaration.binding.update.as_ref();
-    attribute.is_some_and(|attribute| attribute.clear == Clear::Null)
-        || update.is_some_and(|update| View::of(update) == View::Whole)
 }
 
 /// Whether `stored` is empty, the documented default, or an object with only the server's defaults.

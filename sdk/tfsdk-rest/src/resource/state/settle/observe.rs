@@ -6,9 +6,7 @@
 //! ```
 
 use super::{Observed, Written};
-use crate::convergence::{
-    Leniency, WriteValues, compare_read, compare_write, keep_secrets, removal,
-};
+use crate::convergence::{WriteValues, compare_read, compare_write, keep_secrets, removal};
 use crate::resource::ownership::shared_collections;
 use crate::resource::preserve::before;
 use crate::resource::update::verify;
@@ -19,7 +17,7 @@ use crate::wire::request::Content;
 use tfsdk::Value;
 
 /// Compares `stored`, the object on the server, with the plan. `written.known` is the state so far.
-pub(super) fn observe(written: Written<'_>, mut stored: Value, leniency: Leniency) -> Observed {
+pub(super) fn observe(written: Written<'_>, mut stored: Value) -> Observed {
     let resource = written.resource;
     let declaration = resource.declaration;
     let attributes = declaration.attributes;
@@ -57,17 +55,17 @@ pub(super) fn observe(written: Written<'_>, mut stored: Value, leniency: Lenienc
     };
     // How the server rewrites values is learned only from the attributes that the requests have sent.
     let carried = verify::carried_by(written);
-    let compared = compare_write(attributes, &resource.memory(), values, &carried, leniency);
+    let compared = compare_write(attributes, &resource.memory(), values, &carried);
     Observed { stored, compared }
 }
 
 /// Like `observe`. If the server turns out to shuffle a list, the memory learns that, and a second comparison ignores its order.
 pub(super) async fn observe_in_any_order(written: Written<'_>, stored: Value) -> Observed {
-    let observed = observe(written, stored, Leniency::Usual);
+    let observed = observe(written, stored);
     let is_shuffled =
         !observed.compared.differences.is_empty() && Box::pin(shuffles(written, &observed)).await;
     match is_shuffled {
-        true => observe(written, observed.stored, Leniency::Usual),
+        true => observe(written, observed.stored),
         false => observed,
     }
 }

@@ -9,45 +9,38 @@
 
 use super::observe::observe_in_any_order;
 use super::{Observed, Written};
+use crate::convergence::findings::Significance;
 use crate::convergence::keep_secrets;
 use crate::declaration::{Operation, Resource, When};
+use crate::failure::Failure;
 use crate::resource::ownership::shared_collections;
 use crate::resource::repair::{self, Round};
 use crate::resource::write::follow_ups;
 use crate::value::{Misfit, declared};
-use std::collections::BTreeSet;
 use tfsdk::Diagnostics;
 
 /// What the repairs of one write have shown.
 #[derive(Default)]
 pub(super) struct Repairs {
-    /// Whether one of them has failed.
-    pub has_failed: bool,
+    /// The errors of those that have failed, each with its summary.
+    failures: Vec<(&'static str, Failure)>,
     /// Whether a failed one was to remove values that a refresh hides, such as elements of a shared collection.
     pub has_leftovers: bool,
     /// Whether one has proven that the update resets the properties that it omits.
     pub proves_resets: bool,
     /// Those of the read after the last repair, if there was one.
     pub misfits: Option<Vec<Misfit>>,
-    /// The addresses of the values that have had a warning.
-    pub warned: BTreeSet<String>,
 }
 
 /// Sends the repairs that `observed` needs, and keeps it current.
-pub(super) async fn send_repairs(
-    written: Written<'_>,
-    observed: &mut Observed,
-    diagnostics: &mut Diagnostics,
-) -> Repairs {
+pub(super) async fn send_repairs(written: Written<'_>, observed: &mut Observed) -> Repairs {
     let mut repairs = Repairs::default();
     let update = written.resource.declaration.binding.update.iter();
     for operation in update.chain(follow_ups::follow_ups(written.resource, When::Update)) {
         if has_failed_wait(written) {
             break;
         }
-        repairs
-            .send_with(operation, written, observed, diagnostics)
-            .await;
+        repairs.send_with(operation, written, observed).await;
     }
     repairs
 }
@@ -58,13 +51,33 @@ fn has_failed_wait(written: Written<'_>) -> bool {
 }
 
 impl Repairs {
-    /// Sends up to two repairs by `operation`. A failed one is a warning, since the write itself has succeeded.
+    /// Reports the failed repairs, unless the object has turned out to be as planned without them.
+    pub(super) fn report_failures(
+        &mut self,
+        written: Written<'_>,
+        observed: &Observed,
+        diagnostics: &mut Diagnostics,
+    ) {
+        let mut differences = observed.compared.differences.iter();
+        let was_needed = self.has_leftovers
+            || diagnostics.has_errors()
+            || differences.any(|difference| difference.significance == Significance::Contradiction);
+        let exchange = written.exchange;
+        for (summary, failure) in self.failures.drain(..) {
+            if was_needed || exchange.client.is_inspected() {
+                exchange.report_wrong_result(summary, failure, diagnostics);
+            } else {
+                exchange.log("a further update has failed, but the object is as planned");
+            }
+        }
+    }
+
+    /// Sends up to two repairs by `operation`.
     async fn send_with(
         &mut self,
         operation: &'static Operation,
         written: Written<'_>,
         observed: &mut Observed,
-        diagnostics: &mut Diagnostics,
     ) {
         let declaration = written.resource.declaration;
         for round in [Round::First, Round::Second] {
@@ -79,9 +92,8 @@ impl Repairs {
                 }
                 Err(failure) => {
                     if !has_failed_wait(written) {
-                        repair.report(&failure, diagnostics);
+                        self.failures.push(repair.explain(&failure));
                     }
-                    self.has_failed = true;
                     // `kept` names the attributes with removed values that the server still has.
                     self.has_leftovers |= repair
                         .kept
@@ -93,10 +105,6 @@ impl Repairs {
             keep_secrets(declaration.attributes, &observed.stored, &mut stored);
             *observed = observe_in_any_order(written, stored).await;
             self.proves_resets |= repair.proves_resets();
-            // The repair has overwritten the `doubtful` values, although someone else may have changed them.
-            repair.warn_of_doubtful(diagnostics);
-            self.warned
-                .extend(repair.doubtful.iter().map(ToString::to_string));
             if !repair.may_need_nulls {
                 return;
             }

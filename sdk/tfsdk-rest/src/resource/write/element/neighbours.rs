@@ -1,6 +1,6 @@
 //! Runs after the accepted write of an element, which has sent its whole parent. Compares the parent before and after
-//! that write, and records in the ledger what its other properties and elements (*siblings*) have lost. The apply warns
-//! of those later. The same parent also shows whether a removed element is gone, which saves a destroy further reads.
+//! that write, and records in the ledger what its other properties and elements (*siblings*) have lost. The apply fails
+//! for those later. The same parent also shows whether a removed element is gone, which saves a destroy further reads.
 //!
 //! ```text
 //! before  {"note": "keep", "rules": [{"port": 22, "log": true}]}

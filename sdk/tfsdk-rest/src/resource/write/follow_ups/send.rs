@@ -11,7 +11,7 @@
 
 use super::{FollowUp, completion, undo};
 use crate::convergence::renew_secrets;
-use crate::declaration::{Resource, Step};
+use crate::declaration::{Method, Resource, Step};
 use crate::exchange::poll::WaitFailure;
 use crate::exchange::{Accepted, Exchange};
 use crate::failure::Failure;
@@ -195,7 +195,9 @@ pub(crate) fn take_secrets(
             &object,
             state,
         ));
-        renewed_secrets::restore_digested(write.resource.declaration.attributes, &before, state);
+        let attributes = write.resource.declaration.attributes;
+        let may_rotate = write.operation.method == Method::Post && !write.is_main();
+        renewed_secrets::restore_digested(attributes, may_rotate, &before, state);
     }
     outdated
 }
