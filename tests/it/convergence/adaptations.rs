@@ -105,7 +105,7 @@ async fn races_on_an_honest_server_cause_none() {
             api.set(property, theirs.clone())
         })
         .await;
-        assert!(warning.contains(&format!("`{property}`")), "{warning}");
+        assert_eq!(warning, "");
         assert_eq!(api.first()[property], theirs);
         assert_eq!(api.lines(), ["GET /widgets/w1", "PATCH /widgets/w1"]);
         api.converges(&config(name)).await;
@@ -117,7 +117,7 @@ async fn races_on_an_honest_server_cause_none() {
 async fn a_reset_is_remembered_only_if_a_read_has_shown_the_value_before() {
     let (mut api, seen) = created(resetting).await;
     let warning = race(&mut api, &config("b"), |api| api.store().count = 1).await;
-    assert!(warning.contains("did not change `note`"), "{warning}");
+    assert_eq!(warning, "");
     assert_eq!(seen.take(), [Adaptation::RestoreEmpty]);
     for (name, adaptation) in [
         ("c", Adaptation::RestoreReset),
@@ -136,16 +136,15 @@ async fn a_stored_flag_overwrites_nothing_in_silence() {
         api.set("note", json!("closed"))
     })
     .await;
-    assert!(warning.contains("`note`"), "{warning}");
+    assert_eq!(warning, "");
     assert_eq!(api.first()["note"], "closed");
     assert_eq!(seen.take(), [Adaptation::RepeatUnchanged]);
 
     let (mut api, _) = created(resetting).await;
     store_flag(&mut api);
-    let warning = race(&mut api, &config("b"), |api| {
-        api.set("note", json!("closed"))
-    })
-    .await;
-    assert_eq!(warning.matches("`note`").count(), 1, "{warning}");
+    let plan = api.plan(&config("b")).await;
+    api.set("note", json!("closed"));
+    let failure = api.core.apply_plan(&plan, config("b")).await.unwrap_err();
+    assert!(failure.to_string().contains("For `note`"), "{failure}");
     assert_eq!(api.first()["note"], "open");
 }

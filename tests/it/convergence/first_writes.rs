@@ -45,13 +45,9 @@ async fn a_full_update_after_the_create_keeps_what_the_server_chose() {
 }
 
 #[tokio::test]
-async fn a_partial_update_that_erases_it_is_reported() {
+async fn a_new_object_has_no_values_for_a_partial_update_to_lose() {
     let mut api = api(&completed_by("patch"), "", choosing).await;
-    let warning = api.apply(&json!({"name": "a", "pinned": true})).await;
-    assert!(
-        warning.contains("For `zone`") && warning.contains("For `note`"),
-        "{warning}"
-    );
+    api.converges(&json!({"name": "a", "pinned": true})).await;
 }
 
 fn singleton(method: &str) -> Json {
@@ -80,8 +76,8 @@ async fn the_first_write_of_a_singleton_has_its_version_and_names_what_it_erases
             }
         })
         .await;
-        let warning = api.apply(&json!({"note": "ours"})).await;
-        assert!(warning.contains("For `motto`"), "{method}: {warning}");
+        let error = api.fails(&json!({"note": "ours"})).await;
+        assert!(error.contains("For `motto`"), "{method}: {error}");
         assert_eq!(api.store().count, 1);
     }
 }

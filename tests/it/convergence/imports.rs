@@ -64,13 +64,17 @@ async fn a_value_that_is_never_returned_is_reported_if_the_read_shows_another() 
         api.set("id", json!("w1"));
         api.set("name", json!("a"));
         api.import("w1").await;
-        let warnings = api.apply(&json!({"name": "a", "role": "reader"})).await;
-        let is_named = warnings.contains("`role`") && !warnings.contains("reader");
-        assert_eq!(
-            (is_named, warnings.is_empty()),
-            (is_reported, !is_reported),
-            "{shown}: {warnings}"
-        );
+        let config = json!({"name": "a", "role": "reader"});
+        if is_reported {
+            // The state does not get the value, so the next apply checks it again.
+            for _ in 0..2 {
+                let error = api.fails(&config).await;
+                let is_named = error.contains("`role`") && !error.contains("reader");
+                assert!(is_named, "{shown}: {error}");
+            }
+        } else {
+            api.converges(&config).await;
+        }
         assert_eq!(api.ids(), ["w1"]);
     }
 }

@@ -243,13 +243,13 @@ async fn an_element_that_may_be_another_inherits_nothing() {
             "members",
             json!([{"user": "ann", "team": "x", "level": 1, "is_admin": true}]),
         );
-        let warnings = api.apply(&json!({"name": "a", "members": [planned]})).await;
+        api.converges(&json!({"name": "a", "members": [planned]}))
+            .await;
         assert_eq!(
             api.first()["members"][0].get("is_admin").is_some(),
             inherits,
             "{planned}"
         );
-        assert_eq!(warnings.contains("is_admin"), !inherits, "{warnings}");
     }
 }
 

@@ -417,7 +417,7 @@ async fn a_list_that_a_partial_update_resets_is_restored() {
 }
 
 #[tokio::test]
-async fn a_key_of_a_map_that_the_server_chose_is_removed_if_possible_and_else_accepted() {
+async fn a_key_of_a_map_that_the_server_chose_is_removed_or_fails_the_apply() {
     for (line, update, is_added_again) in [
         ("default: server", "put", true),
         ("clear: reset", "patch", true),
@@ -436,9 +436,14 @@ async fn a_key_of_a_map_that_the_server_chose_is_removed_if_possible_and_else_ac
         .await;
         w.converges(&json!({"name": "a"})).await;
         let config = json!({"name": "a", "labels": {"team": "x"}});
-        let warnings = w.apply(&config).await;
-        assert_eq!(warnings.contains("`labels"), is_added_again, "{warnings}");
+        if is_added_again {
+            for _ in 0..2 {
+                let error = w.fails(&config).await;
+                assert!(error.contains("`labels"), "{error}");
+            }
+        } else {
+            w.converges(&config).await;
+        }
         assert_eq!(w.first()["labels"]["system"] == "yes", is_added_again);
-        w.converges(&config).await;
     }
 }

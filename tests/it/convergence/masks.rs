@@ -96,12 +96,13 @@ async fn a_secret_that_reads_differently_after_it_was_sent_back_is_named() {
         .await;
         api.converges(&json!({"name": "a"})).await;
         api.set("password", json!("5f4dcc3b"));
-        let warning = api.apply(&json!({"name": "b"})).await;
-        assert_eq!(
-            warning.contains("had `password` as the API"),
-            after != "5f4dcc3b",
-            "{warning}"
-        );
+        let config = json!({"name": "b"});
+        if after == "5f4dcc3b" {
+            api.converges(&config).await;
+        } else {
+            let error = api.fails(&config).await;
+            assert!(error.contains("had `password` as the API"), "{error}");
+        }
     }
 }
 
@@ -130,12 +131,13 @@ async fn the_response_shows_that_the_looks_of_a_siblings_value_have_misled() {
         api.set("rules", json!([{"name": "x", name: before}]));
         let config = json!({"widget_id": "w1", "name": "y", name: "ours"});
         let plan = api.core.plan("acme_rule.r", config.clone()).await.unwrap();
-        let warning = text_of(&api.core.apply_plan(&plan, config).await.unwrap());
-        assert_eq!(
-            warning.contains(&format!("{name}`")),
-            is_named,
-            "{before}: {warning}"
-        );
+        match api.core.apply_plan(&plan, config).await {
+            Ok(warnings) => assert!(!is_named && text_of(&warnings).is_empty(), "{before}"),
+            Err(error) => assert!(
+                is_named && error.to_string().contains(&format!("{name}`")),
+                "{before}: {error}"
+            ),
+        }
     }
 }
 

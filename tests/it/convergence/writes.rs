@@ -207,7 +207,7 @@ pub(super) fn written(api: &Api) -> Vec<Json> {
 }
 
 #[tokio::test]
-async fn an_edited_element_of_a_subset_keeps_the_members_of_others_or_warns() {
+async fn an_edited_element_of_a_subset_keeps_the_members_of_others_or_fails() {
     let document = as_merge_patch(document("patch", json!({"layout": {"type": "object"}})));
     for (key, kept) in [("name", json!(true)), ("title", Json::Null)] {
         let mut api = api(
@@ -222,13 +222,13 @@ async fn an_edited_element_of_a_subset_keeps_the_members_of_others_or_warns() {
             "layout",
             json!({"rows": [{key: "a", "width": 1, "theirs": true}]}),
         );
-        let warning = api.apply(&config(2)).await;
+        if kept.is_null() {
+            let error = api.fails(&config(2)).await;
+            assert!(error.contains("`layout/rows/0/theirs`"), "{error}");
+        } else {
+            api.converges(&config(2)).await;
+        }
         assert_eq!(api.first()["layout"]["rows"][0]["theirs"], kept);
-        assert_eq!(
-            warning.contains("`layout/rows/0/theirs`"),
-            kept.is_null(),
-            "{warning}"
-        );
     }
 }
 

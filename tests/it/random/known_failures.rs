@@ -148,10 +148,6 @@ pub const KNOWN_DRAWS: &[KnownDraw] = &[
 /// requires this fault.
 pub const UNSEEN_ROTATION: Kind = Kind::ForeignValueOverwritten;
 
-/// In `live::cases`: a plan keeps an unconfigured object whole, so an update warns of a member that changes with every write.
-/// Its test requires that warning.
-pub const STAMP_IN_KEPT_OBJECT: &str = "spec.touched";
-
 fn has_marked_rules(hazards: Hazards) -> bool {
     hazards.describes_rules || hazards.refers_to_disk || matches!(hazards.key, Key::Word)
 }

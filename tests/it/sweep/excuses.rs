@@ -1,4 +1,5 @@
-//! The only kinds of step that may warn or stop. They follow from the draw, never from a message.
+//! The only kinds of step that may warn or stop. They follow from the draw, never from a message. A warning excuses
+//! no result: the server and the next plan are judged as without it.
 
 use super::draw::{Draw, Field, Merge, Shown, Update};
 use super::keys::{Feature, Key};
@@ -54,7 +55,7 @@ fn is_shared(draw: &Draw, field: &Field) -> bool {
         && (draw.update == Update::Element || field.is_nested && draw.has(Feature::HolderListed))
 }
 
-/// Each excuse, with the index of the field that may then differ from the configuration.
+/// Each excuse, with the index of its field.
 pub fn excuses(draw: &Draw, transition: &Transition) -> Vec<(Excuse, usize)> {
     let transition = &transition.failing(draw).unwrap_or(*transition);
     let Transition {

@@ -217,13 +217,8 @@ impl Judge<'_> {
             || self.draw.fields.iter().enumerate().any(replaces)
     }
 
-    /// `before` and `after` are the widget. The fields in `excused` may differ.
-    pub fn configuration(
-        &self,
-        before: &Json,
-        after: &Json,
-        excused: &[usize],
-    ) -> Result<(), Fault> {
+    /// `before` and `after` are the widget.
+    pub fn configuration(&self, before: &Json, after: &Json) -> Result<(), Fault> {
         let (draw, settings) = (self.draw, &self.transition.after);
         let (before, after) = (split(before).0, split(after).0);
         let mut plain = vec![
@@ -241,8 +236,7 @@ impl Judge<'_> {
         }
         self.holder(&before, &after)?;
         for (index, field) in draw.fields.iter().enumerate() {
-            let slots = slots(draw, field.is_nested, settings).iter();
-            for slot in slots.filter(|_| !excused.contains(&index)) {
+            for slot in slots(draw, field.is_nested, settings) {
                 let at = |widget, name: String| match field.is_nested {
                     true => canonical(field, &nested(draw, widget, slot)[name]),
                     false => canonical(field, &widget[name]),
@@ -353,6 +347,10 @@ impl Judge<'_> {
                 (Kind::UnconfiguredValueChanged, vec![old])
             }
             (None, Some(Key::DefaultServer | Key::Computed)) if !self.is_new => {
+                (Kind::UnconfiguredValueChanged, vec![old])
+            }
+            // No plan shows the removal of a create-only value that the state keeps.
+            (None, _) if self.draw.is_create_only(field) && is_in_state && !self.is_new => {
                 (Kind::UnconfiguredValueChanged, vec![old])
             }
             (None, Some(Key::Omit)) if is_in_state => (Kind::UnconfiguredValueChanged, either),

@@ -219,10 +219,8 @@ impl Run<'_> {
         }
         let is_needed = !judge.is_new || is_lost || judge.may_replace();
         require(is_needed, Kind::NeedlessReplacement, String::new)?;
-        let has_warned = !warnings.is_empty();
         self.excuse(&warnings, &excuses)?;
-        let excused = Vec::from_iter(excuses.iter().filter(|_| has_warned).map(|one| one.1));
-        judge.configuration(&widget, &self.api.state().widget(), &excused)?;
+        judge.configuration(&widget, &self.api.state().widget())?;
         self.check_follow_ups(&judge)?;
         let org = self.api.state().widget()["org"].clone();
         require(
@@ -233,11 +231,9 @@ impl Run<'_> {
         self.api.state().intrude();
         let plan = self.plan(&config).await?;
         let warnings = self.take_messages()?;
-        require(
-            has_warned || plan.action == Action::NoOp,
-            Kind::PlanNotEmpty,
-            || format!("{:?} from {} to {}", plan.action, plan.prior, plan.planned),
-        )?;
+        require(plan.action == Action::NoOp, Kind::PlanNotEmpty, || {
+            format!("{:?} from {} to {}", plan.action, plan.prior, plan.planned)
+        })?;
         self.excuse(&warnings, &excuses)
     }
 

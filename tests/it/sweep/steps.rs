@@ -233,7 +233,7 @@ pub fn transitions(draw: &Draw, is_set: &[bool], steps: &[Step]) -> Vec<Transiti
     Vec::from_iter(steps.iter().map(next))
 }
 
-/// Most draws lose the steps that may warn, because a warning ends most checks of its step.
+/// Most draws lose the steps that may warn or stop, because a stop ends its draw.
 pub fn scenario(seed: u64) -> (Draw, Vec<Transition>) {
     let dice = &mut Dice(seed);
     let wanted = (dice.below(1000) < MAY_WARN).then(|| dice.weighted(Excuse::WEIGHTS));

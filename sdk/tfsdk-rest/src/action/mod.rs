@@ -170,9 +170,13 @@ impl RestAction {
                 };
             }
             let place = finder.named_task(|_| false).filter(|_| is_strict);
-            return Ok(
-                place.map(|place| unfollowed(&accepted.call, exchange.shown_text(&place).as_str()))
-            );
+            return match place {
+                Some(place) => Err(unfollowed(
+                    &accepted.call,
+                    exchange.shown_text(&place).as_str(),
+                )),
+                None => Ok(None),
+            };
         }
         tasks.iter_mut().for_each(|task| finder.describe(task, ""));
         let tracker = Tracker {

@@ -3,7 +3,6 @@
 use super::{WIDGET, case, converge, editing, only_widget, provider};
 use crate::live::printed;
 use crate::live::shop::Shop;
-use crate::random::known_failures::STAMP_IN_KEPT_OBJECT;
 use fake_api::{FakeApi, Response};
 use serde_json::{Value as Json, json};
 use std::sync::Arc;
@@ -80,11 +79,7 @@ async fn no_line_keeps_the_members_of_a_removed_object_on_the_server() {
     converge(&mut core, &json!({"access": {"viewers": ["guest"]}})).await;
     let plan = core.plan(WIDGET, json!({})).await.unwrap();
     let warnings = core.apply_plan(&plan, json!({})).await.unwrap();
-    assert_eq!(warnings.len(), 1, "{warnings:?}");
-    assert!(
-        warnings[0].detail.contains(STAMP_IN_KEPT_OBJECT),
-        "{warnings:?}"
-    );
+    assert_eq!(warnings, []);
     core.plan(WIDGET, json!({})).await.unwrap().expect_empty();
     assert_eq!(
         only_widget(&shop).1["access"],

@@ -18,7 +18,8 @@ use crate::resource::ownership::shared_collections;
 use crate::resource::preserve::{before, reads, unmanaged};
 use crate::resource::state::settle::{Written, plan_or_prior};
 use crate::resource::write::{DESCEND, SKIP_MEMBERS};
-use crate::value::{at, declared, elements, enum_members, is_zero, untyped};
+use crate::value::{at, declared, elements, enum_members, is_zero, pointer, untyped};
+use crate::wire::request::kept::is_subset;
 use crate::wire::request::{Content, Decision, Phase, is_of_another_variant};
 use std::collections::BTreeSet;
 use tfsdk::value::json::Json;
@@ -64,6 +65,8 @@ fn lost_unmanaged(rpc: AfterWrites<'_>, after: &Json, source: Source) -> BTreeSe
         return BTreeSet::new();
     }
     let mut doubtful = exchange.pre_read().doubtful.clone();
+    // An element that gets another key is a new one. Those of a subset have no key, and are shared with others.
+    doubtful.retain(|property| is_in_subset(attributes, &property.pointer));
     // The server computes a property that it has refused, and still returns.
     if resource.declaration.binding.element.is_none() {
         let mut refused = exchange.pre_read().withheld().to_vec();
@@ -101,6 +104,13 @@ fn lost_unmanaged(rpc: AfterWrites<'_>, after: &Json, source: Source) -> BTreeSe
         .paths
         .extend(doubtful.filter(|path| !named.contains(&last_step(path))));
     losses.paths
+}
+
+fn is_in_subset(attributes: &[Attribute], place: &str) -> bool {
+    attributes.iter().any(|attribute| {
+        let has_subset = is_subset(attribute) || attribute.kind.has(is_subset);
+        has_subset && place.starts_with(&(pointer::in_request(attribute) + "/"))
+    })
 }
 
 /// What the writes show about the values that have changed beside their plan.

@@ -11,8 +11,9 @@ use super::losses;
 use crate::convergence::losses::Evidence;
 use crate::convergence::unconfigured;
 use crate::convergence::unplanned::{self, Resets, Sides, Unplanned};
+use crate::declaration::Safeguard;
 use crate::exchange::Exchange;
-use crate::failure::Failure;
+use crate::failure::{Failure, Warning};
 use crate::resource::preserve::before;
 use crate::resource::state::settle::Written;
 use crate::resource::{RestResource, write};
@@ -125,10 +126,14 @@ pub(crate) fn report_each(
             "if the update resets what it omits, set its `body` to `full` or `echo` in the mapping. If the API \
              sets this value itself, make it an attribute with `computed`.",
         );
+        let summary = format!("`{address}` has changed although the plan did not show it");
+        if !exchange.has(Safeguard::UnmanagedValues) {
+            Warning::Waived.report(summary, failure.to_string(), diagnostics);
+            continue;
+        }
         if phase == Phase::Create {
             failure = failure.tainted();
         }
-        let summary = format!("`{address}` has changed although the plan did not show it");
         exchange.report_wrong_result(summary, failure, diagnostics);
     }
 }

@@ -46,7 +46,7 @@ impl Judge<'_> {
         let is_mask = after == MASK || *after == BASE64_STANDARD.encode(MASK);
         self.require(!is_mask, Kind::MaskStored, path)?;
         if self.prior.has_holder_of(path) && !self.planned.has_holder_of(path) {
-            let is_done = after.is_null() || self.is_reported_undone(path);
+            let is_done = after.is_null() || !self.outcome.is_success();
             self.require(is_done, Kind::RemovedValueStays, path)
         } else if self.is_in_new_object(path) && !self.configured.has(path) {
             Ok(())
@@ -89,13 +89,8 @@ impl Judge<'_> {
         } else {
             shape.reads_as(path, after, planned)
         };
-        let is_told = is_unchanged && self.is_reported_undone(path);
+        let is_told = is_unchanged && !self.outcome.is_success();
         self.require(is_stored || is_told, Kind::ChangeNotStored, path)
-    }
-
-    fn is_reported_undone(&self, path: &str) -> bool {
-        let may_fail = self.step.trouble.is_some() || !self.configured.has(path);
-        !self.outcome.is_success() || may_fail && self.is_named(path)
     }
 
     fn check_left_alone(&self, path: &str) -> Result<(), Fault> {
@@ -115,7 +110,7 @@ impl Judge<'_> {
     /// Whether no read before the write has shown the value that it has lost.
     fn is_unknowable(&self, path: &str) -> bool {
         let is_stale = matches!(self.step.trouble, Some(Trouble::Stale(_)));
-        // The first update is what shows that a `PATCH` resets this list, and a warning must say so.
+        // The first update is what shows that a `PATCH` resets this list, and an error must say so.
         let is_first_reset = self.shape.has(Feature::ResetsFilters) && last_name(path) == "filters";
         // A repair sends the slots back, and nothing shows that someone has given one of Terraform's a secret.
         let is_never_read = self.shape.has(Feature::ResetsFilters)
@@ -141,7 +136,9 @@ impl Judge<'_> {
     fn is_named(&self, path: &str) -> bool {
         let has_stayed = self.before.has_holder_of(path) && self.after.has_holder_of(path);
         let needs_own_name = self.is_hidden(path) && has_stayed;
-        self.outcome.names(last_name(path)) || !needs_own_name && self.outcome.names(argument(path))
+        let is_named = self.outcome.names(last_name(path))
+            || !needs_own_name && self.outcome.names(argument(path));
+        is_named && !self.outcome.is_success()
     }
 
     fn require(&self, holds: bool, kind: Kind, path: &str) -> Result<(), Fault> {

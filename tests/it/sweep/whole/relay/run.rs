@@ -54,7 +54,7 @@ struct Run<'a> {
     /// The resource blocks, as the relays of a hub.
     wanted: Json,
     ever_configured: BTreeSet<String>,
-    /// The hidden secrets that others have set, or whose loss a warning has named.
+    /// The hidden secrets that others have set, or whose loss an error has named.
     unmanaged_secrets: BTreeSet<String>,
 }
 
@@ -240,9 +240,10 @@ impl<'a> Run<'a> {
             .any(|path| outcome.names(last_name(path)) && is_one_way(path) && is_left_alone(path))
     }
 
-    /// Whether the error is that of a server which has reset a value, and may have done so with a secret.
+    /// Whether the error is that of a server which has reset a value, or may have done so with a secret.
     fn may_report_reset(&self, outcome: &Outcome) -> bool {
-        self.shape.has(Feature::ResetsFilters) && outcome.names("password")
+        let is_named = outcome.names("filters") || outcome.names("password");
+        self.shape.has(Feature::ResetsFilters) && is_named
     }
 
     fn judge(&mut self, step: &Step, before: Values, outcome: &Outcome) -> Result<(), Fault> {

@@ -64,7 +64,7 @@ impl Widget<'_> {
         block["lifecycle"] = json!({"create_before_destroy": creates_first});
         let planned = self.terraform.plan(&only(block.clone()), &[WIDGET]).await?;
         let outcome = self.terraform.apply(planned).await?.succeeded()?;
-        self.judge(&Json::Null, [self.first, settings], &outcome)?;
+        self.judge(&Json::Null, [self.first, settings])?;
         self.require_empty_plan(&block, &outcome).await
     }
 

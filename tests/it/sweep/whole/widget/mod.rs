@@ -198,7 +198,10 @@ impl Widget<'_> {
 
     async fn require_empty_plan(&mut self, block: &Json, applied: &Outcome) -> Result<(), Fault> {
         let plan = self.terraform.plan(&only(block.clone()), &[]).await?;
-        let is_told = (self.draw.fields.iter()).any(|one| self.is_named(applied, one));
+        // A refresh takes a documented property that every response lacks for drift, after the apply has named it.
+        let is_unread =
+            |field: &Field| field.shown == Shown::Omitted && self.is_named(applied, field);
+        let is_told = self.draw.fields.iter().any(is_unread);
         let is_settled = is_told || !plan.succeeded()?.has_changes;
         require(is_settled, Kind::PlanNotEmpty, String::new)
     }
@@ -217,27 +220,15 @@ impl Widget<'_> {
         }
         let outcome = outcome.succeeded()?;
         let is_new = self.api.state().server.created != created;
-        self.judge(
-            if is_new { &Json::Null } else { before },
-            settings,
-            &outcome,
-        )?;
+        self.judge(if is_new { &Json::Null } else { before }, settings)?;
         self.require_empty_plan(&block, &outcome).await
     }
 
     /// `before` is null if the apply has created the widget.
-    fn judge(
-        &self,
-        before: &Json,
-        settings: [Settings; 2],
-        outcome: &Outcome,
-    ) -> Result<(), Fault> {
-        let fields = self.draw.fields.iter().enumerate();
-        let named = fields.filter(|(_, field)| self.is_named(outcome, field));
-        let excused = Vec::from_iter(named.map(|(index, _)| index));
+    fn judge(&self, before: &Json, settings: [Settings; 2]) -> Result<(), Fault> {
         let (transition, state) = (transition(settings), self.terraform.state(WIDGET));
         let judge = self.judge_of(&transition, &state, before.is_null());
-        judge.configuration(before, &self.api.state().server.widget(), &excused)
+        judge.configuration(before, &self.api.state().server.widget())
     }
 
     fn judge_of<'a>(
