@@ -1271,14 +1271,13 @@ resources:
       allowed:
         wire: allowed
         kind:
-          set: string
+          list: string
         presence: optional
         plan: as_configured
         sent: always
         returned: always
         reset: 'null'
-        equality:
-          form: cidr
+        equality: unordered
         validators:
         - form: cidr
         description: Networks that may connect.

@@ -256,13 +256,13 @@ resources:
       tags:
         wire: tags
         kind:
-          set: string
+          list: string
         presence: optional
         plan: as_configured
         sent: always
         returned: always
         reset: empty
-        equality: exact
+        equality: unordered
         description: Labels for filtering.
         reasons:
         - rule: removal.clears

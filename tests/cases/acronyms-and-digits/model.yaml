@@ -160,11 +160,15 @@ resources:
         returned: always
         reset: server
         equality: exact
+        handling:
+          may_default_to_true: true
         reasons:
         - rule: presence.optional_in_answer
           because: it is optional in requests, and responses return the server's value if it is omitted
         - rule: removal.flag
           because: removing it restores the server's default, or else false
+        - rule: removal.may_default_to_true
+          because: its name suggests that the server turns it on by default
       naive:
         wire: naïve
         kind: string
@@ -266,13 +270,13 @@ resources:
       user_ids:
         wire: userIDs
         kind:
-          set: string
+          list: string
         presence: optional
         plan: as_configured
         sent: always
         returned: always
         reset: empty
-        equality: exact
+        equality: unordered
         reasons:
         - rule: removal.clears
           because: it is empty unless it is configured, so removing it clears it

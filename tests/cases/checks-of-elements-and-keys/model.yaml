@@ -12,13 +12,13 @@ resources:
       colours:
         wire: colours
         kind:
-          set: string
+          list: string
         presence: optional
         plan: as_configured
         sent: always
         returned: always
         reset: 'null'
-        equality: exact
+        equality: unordered
         validators:
         - size_at_least: 1
         - length_at_most: 5

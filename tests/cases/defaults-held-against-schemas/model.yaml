@@ -159,12 +159,12 @@ resources:
       tags:
         wire: tags
         kind:
-          set: string
+          list: string
         presence: optional_computed
         plan: keeps_prior_value
         sent: always
         returned: always
-        equality: exact
+        equality: unordered
         default:
           json: '["a","b"]'
         validators:

@@ -70,13 +70,12 @@ resources:
       ranges:
         wire: ranges
         kind:
-          set: string
+          list: string
         presence: required
         plan: as_configured
         sent: always
         returned: always
-        equality:
-          form: cidr
+        equality: unordered
         validators:
         - form: cidr
         reasons:

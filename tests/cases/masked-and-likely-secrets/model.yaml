@@ -54,13 +54,13 @@ resources:
       groups:
         wire: groups
         kind:
-          set: string
+          list: string
         presence: optional
         plan: as_configured
         sent: always
         returned: never
         reset: server
-        equality: exact
+        equality: unordered
         reasons:
         - rule: presence.request_only
           because: it is optional in requests and never returned

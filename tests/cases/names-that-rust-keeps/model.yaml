@@ -107,12 +107,10 @@ resources:
         sent: always
         returned: always
         reset: empty
-        equality: unordered
+        equality: exact
         reasons:
         - rule: removal.clears
           because: it is empty unless it is configured, so removing it clears it
-        - rule: collection.unordered
-          because: servers often reorder collections of this name
       type:
         wire: type
         kind: string

@@ -23,6 +23,8 @@ resources:
                 returned: never
                 reset: empty
                 equality: exact
+                handling:
+                  never_read: true
                 reasons:
                 - rule: removal.clears
                   because: it is empty unless it is configured, so removing it clears it

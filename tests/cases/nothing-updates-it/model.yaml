@@ -54,14 +54,14 @@ resources:
       tags:
         wire: tags
         kind:
-          set: string
+          list: string
         presence: optional_computed
         plan: keeps_prior_value
         replaces: true
         sent: always
         returned: always
         reset: server
-        equality: exact
+        equality: unordered
         reasons:
         - rule: presence.optional_in_answer
           because: it is optional in requests, and responses return the server's value if it is omitted

@@ -84,13 +84,13 @@ resources:
       labels:
         wire: tags
         kind:
-          set: string
+          list: string
         presence: optional
         plan: as_configured
         sent: always
         returned: always
         reset: empty
-        equality: exact
+        equality: unordered
         reasons:
         - rule: removal.clears
           because: it is empty unless it is configured, so removing it clears it

@@ -37,11 +37,15 @@ resources:
                 returned: always
                 reset: server
                 equality: exact
+                handling:
+                  may_default_to_true: true
                 reasons:
                 - rule: presence.optional_in_answer
                   because: it is optional in requests, and responses return the server's value if it is omitted
                 - rule: removal.flag
                   because: removing it restores the server's default, or else false
+                - rule: removal.may_default_to_true
+                  because: its name suggests that the server turns it on by default
               animal:
                 wire: animal
                 kind: string

@@ -85,14 +85,14 @@ resources:
         returned: always
         reset: server
         equality:
-          keyed_by: id
+          matched_by: id
         reasons:
         - rule: presence.optional_in_answer
           because: it is optional in requests, and responses return the server's value if it is omitted
         - rule: removal.filled_in
           because: the server derives it or adds the creator, so removing it lets the server choose again
-        - rule: collection.unordered
-          because: servers often reorder collections of this name
+        - rule: collection.matched
+          because: its elements have a key, which matches them when a response reorders them
         - rule: field.reference
           because: requests require its `id` and `type`
       shelf_id:

@@ -168,13 +168,13 @@ resources:
         wire: /tags/*/name
         sent_at: /tags/*/{}/name
         kind:
-          set: string
+          list: string
         presence: optional
         plan: as_configured
         sent: always
         returned: always
         reset: empty
-        equality: exact
+        equality: unordered
         handling:
           sent_back: true
         reasons:
@@ -378,12 +378,12 @@ resources:
         returned: always
         reset: empty
         equality:
-          keyed_by: name
+          matched_by: name
         reasons:
         - rule: removal.clears
           because: it is empty unless it is configured, so removing it clears it
-        - rule: collection.unordered
-          because: servers often reorder collections of this name
+        - rule: collection.matched
+          because: its elements have a key, which matches them when a response reorders them
     operations:
       create:
         method: POST

@@ -74,13 +74,13 @@ resources:
         wire: /keepers/*/id
         sent_at: /keepers
         kind:
-          set: integer
+          list: integer
         presence: optional
         plan: as_configured
         sent: always
         returned: always
         reset: empty
-        equality: exact
+        equality: unordered
         reasons:
         - rule: removal.clears
           because: it is empty unless it is configured, so removing it clears it

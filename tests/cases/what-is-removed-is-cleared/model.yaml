@@ -39,13 +39,13 @@ resources:
       tags:
         wire: tags
         kind:
-          set: string
+          list: string
         presence: optional
         plan: as_configured
         sent: always
         returned: always
         reset: 'null'
-        equality: exact
+        equality: unordered
         reasons:
         - rule: presence.nullable
           because: it is optional in requests, and null means unset

@@ -138,6 +138,7 @@ static RECIPE: &[Attribute] = &[
         .optional()
         .computed()
         .keeps_prior_value()
+        .cleared_when_removed()
         .sensitive()
         .doc("The house's own ingredient."),
     list("steps", &object_of(RECIPE_STEPS))

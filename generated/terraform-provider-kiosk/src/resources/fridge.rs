@@ -31,10 +31,10 @@ pub static ATTRIBUTES: &[Attribute] = &[
         .clear(Clear::Null)
         .resets()
         .doc("End of the alarm period."),
-    set("allowed", &STRING)
+    list("allowed", &STRING)
         .optional()
         .clear(Clear::Null)
-        .equality(Equality::Form(Form::Cidr))
+        .equality(Equality::Unordered)
         .validate(&[form(Form::Cidr)])
         .resets()
         .doc("Networks that may connect."),

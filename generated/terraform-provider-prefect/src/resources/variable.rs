@@ -21,8 +21,9 @@ pub static ATTRIBUTES: &[Attribute] = &[
         .required()
         .validate(&[length_at_most(255), pattern("^[a-z0-9_]+$")])
         .doc("Lower-case letters, digits and underscores."),
-    set("tags", &STRING)
+    list("tags", &STRING)
         .optional()
+        .equality(Equality::Unordered)
         .resets()
         .doc("Labels for filtering."),
     string("updated")
