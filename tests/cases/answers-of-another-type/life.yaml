@@ -5,3 +5,7 @@ garden_bed:
     state: {/size: "5", /amount: 3, /owner: me, /soil/depth: 4, /soil/ph: 6.5}
   - config: {name: a, size: "6", soil: {kind: sand}}
     sent: {name: a, size: "6", soil: {kind: sand}}
+  - config: {name: a, size: "6", price: 12.5, soil: {kind: sand}}
+    sent: {name: a, size: "6", price: 12.5, soil: {kind: sand}}
+    server: {price: "12.50"}
+    state: {/price: 12.5}

@@ -179,6 +179,8 @@ fn agree_flat(sent: &Shape, returned: &Shape) -> bool {
     match (sent, returned) {
         (Shape::Any | Shape::Union(_), _) | (_, Shape::Any | Shape::Union(_)) => true,
         (Shape::Integer | Shape::Number, Shape::Integer | Shape::Number) => true,
+        // Many frameworks return a decimal as a string, to keep its digits. For an integer, a string is often a name.
+        (Shape::Number, Shape::String) => true,
         // Numbers and booleans can be read as text.
         (Shape::String | Shape::Scalar(_), _) if Scalars::of(returned).is_some() => true,
         _ => std::mem::discriminant(sent) == std::mem::discriminant(returned),
