@@ -1,7 +1,7 @@
 //! Requests and responses that follow conventions: one attribute for each field, written and read back.
 
 use super::widgets::{Server, api, body, document, model, outline, parameters, schema, widget};
-use generator::model::{Kind, Presence};
+use generator::model::{Equality, Presence};
 use serde_json::{Value as Json, json};
 use tfsdk_testing::Action;
 
@@ -257,14 +257,9 @@ fn the_mapping_projects_and_undoes() {
         "id roles</roles/*/title"
     );
     assert_eq!(outline(&with("{from: roles}")), "id roles?");
-    assert!(matches!(
-        with("{replace: true}").attributes["roles"].kind,
-        Kind::Set(_)
-    ));
-    assert!(matches!(
-        with("{order: keep}").attributes["roles"].kind,
-        Kind::List(_)
-    ));
+    let equality = |entry| with(entry).attributes["roles"].equality.clone();
+    assert_eq!(equality("{replace: true}"), Equality::Unordered);
+    assert_eq!(equality("{order: keep}"), Equality::Exact);
 }
 
 #[test]
@@ -301,16 +296,16 @@ fn a_secret_in_a_section_is_hidden_in_lists_too() {
 }
 
 #[test]
-fn memberships_are_sets_and_sequences_are_lists() {
+fn memberships_are_unordered_and_sequences_are_not() {
     let described = json!({"=": {"type": "array", "items": {"type": "string"}, "description": "Tried in order."}});
     let fields = json!({"tags": ["string"], "team_ids": ["integer"], "rule_ids": ["integer"], "steps": ["string"], "group_ids": described});
     let resource = widget(fields.clone(), fields, "");
-    let sets = resource
+    let unordered = resource
         .attributes
         .iter()
-        .filter(|(_, one)| matches!(one.kind, Kind::Set(_)));
+        .filter(|(_, list)| list.equality == Equality::Unordered);
     assert_eq!(
-        sets.map(|(name, _)| name).collect::<Vec<_>>(),
+        unordered.map(|(name, _)| name).collect::<Vec<_>>(),
         ["tags", "team_ids"]
     );
 }
@@ -400,15 +395,15 @@ fn a_parameter_that_is_a_path_keeps_its_slashes_unless_it_is_described_as_encode
 }
 
 #[test]
-fn allow_lists_are_sets_unless_their_name_implies_an_order() {
+fn allow_lists_are_unordered_unless_their_name_implies_an_order() {
     let lists = json!({"allowed_headers": ["string"], "allowed_ciphers": ["string"]});
     let resource = widget(lists.clone(), lists, "");
-    assert!(matches!(
-        resource.attributes["allowed_headers"].kind,
-        Kind::Set(_)
-    ));
-    assert!(matches!(
-        resource.attributes["allowed_ciphers"].kind,
-        Kind::List(_)
-    ));
+    assert_eq!(
+        resource.attributes["allowed_headers"].equality,
+        Equality::Unordered
+    );
+    assert_eq!(
+        resource.attributes["allowed_ciphers"].equality,
+        Equality::Exact
+    );
 }

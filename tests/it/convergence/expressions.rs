@@ -92,8 +92,10 @@ async fn a_faulty_expression_sends_nothing_and_names_its_key_without_values() {
 async fn a_secret_that_an_expression_drops_does_not_count_as_sent() {
     let mut api = honest("update: {to: {jq: 'del(.token)'}}").await;
     api.converges(&json!({"name": "a", "token": "old"})).await;
-    let warning = api.apply(&json!({"name": "b", "token": "new"})).await;
-    assert!(warning.contains("token"), "{warning}");
+    let config = json!({"name": "b", "token": "new"});
+    let error = api.fails(&config).await;
+    assert!(error.contains("`token` was not sent"), "{error}");
+    assert_eq!(api.core.state(WIDGET).unwrap().get("/token"), "old");
 }
 
 #[tokio::test]

@@ -141,8 +141,8 @@ async fn a_full_update_stops_for_a_write_only_value_that_is_no_longer_configured
 }
 
 #[tokio::test]
-async fn a_renewed_secret_may_look_like_a_hash_and_a_masked_one_warns() {
-    for (shown, stored, warns) in [
+async fn a_renewed_secret_may_look_like_a_hash_and_a_masked_one_fails() {
+    for (shown, stored, fails) in [
         ("$a$b$c", "$a$b$c", false),
         ("****9999", "key-1234", true),
         ("****1234", "key-1234", false),
@@ -165,8 +165,18 @@ async fn a_renewed_secret_may_look_like_a_hash_and_a_masked_one_warns() {
         })
         .await;
         api.converges(&json!({"name": "a"})).await;
-        let warning = api.apply(&json!({"name": "a", "round": "two"})).await;
-        assert_eq!(warning.contains("`secret`"), warns, "{shown}: {warning}");
+        let result = api.try_apply(&json!({"name": "a", "round": "two"})).await;
+        let is_named = result
+            .as_ref()
+            .is_err_and(|error| error.contains("`secret`"));
+        assert!(
+            if fails {
+                is_named
+            } else {
+                result == Ok(String::new())
+            },
+            "{shown}: {result:?}"
+        );
         assert_eq!(api.core.state(WIDGET).unwrap().get("/secret"), stored);
     }
 }

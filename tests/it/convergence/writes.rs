@@ -138,7 +138,7 @@ async fn a_follow_up_is_waited_for_and_its_failure_fails_the_apply() {
 }
 
 #[tokio::test]
-async fn a_create_warns_of_an_unreadable_value_that_only_an_update_sends() {
+async fn a_create_fails_for_an_unreadable_value_that_only_an_update_sends() {
     let document = with_part(
         document("patch", json!({})),
         "put",
@@ -146,12 +146,12 @@ async fn a_create_warns_of_an_unreadable_value_that_only_an_update_sends() {
     );
     let entry = "{then: [{when: update, call: 'PUT /widgets/{id}/part'}]}";
     let mut api = api(&document, &mapping(entry), hiding).await;
-    let warning = api
-        .apply(&json!({"name": "a", "password": "open sesame"}))
+    let error = api
+        .fails(&json!({"name": "a", "password": "open sesame"}))
         .await;
     assert!(
-        warning.contains("`password` was not sent") && !warning.contains("sesame"),
-        "{warning}"
+        error.contains("`password` was not sent") && !error.contains("sesame"),
+        "{error}"
     );
 }
 

@@ -6,12 +6,9 @@ use super::writes::{hiding, mapping, password};
 use serde_json::{Value as Json, json};
 use tfsdk_testing::Action;
 
-/// A server whose `PUT` replaces the widget.
-fn replacing(store: &mut Store, line: &str, body: &Json) -> Response {
-    if line == "PUT /widgets/w1" {
-        store.widgets.insert("w1".to_owned(), json!({}));
-    }
-    store.respond(line, body)
+/// A server whose `PUT` keeps what it omits.
+fn merging(store: &mut Store, line: &str, body: &Json) -> Response {
+    store.respond(&line.replace("PUT", "PATCH"), body)
 }
 
 /// Like `respond`, but no response has the property `name`.
@@ -50,7 +47,7 @@ async fn a_list_is_sent_as_written_whatever_its_name() {
     let strings = json!({"type": "array", "items": text()});
     let grant = json!({"type": "object", "required": ["role"], "properties": {"role": text()}});
     let properties = json!({"policy_ids": strings, "tags": strings, "grants": {"type": "array", "items": grant}});
-    let mut api = api(&document("put", properties), "", replacing).await;
+    let mut api = api(&document("put", properties), "", Store::respond).await;
     let mut config = json!({"name": "a", "policy_ids": ["deny", "allow"], "tags": ["z", "a", "z"],
         "grants": [{"role": "z"}, {"role": "a"}]});
     api.converges(&config).await;
@@ -73,7 +70,7 @@ async fn an_added_key_stays_although_it_is_named_like_a_secret() {
             "POST /widgets" => store.editing(line, body, |widget| {
                 widget["settings"]["token.lifespan"] = json!("300");
             }),
-            _ => replacing(store, line, body),
+            _ => store.respond(line, body),
         })
         .await;
         api.apply(&json!({"name": "a", "settings": {"pkce": "on"}}))
@@ -93,7 +90,7 @@ async fn an_argument_that_responses_mark_read_only_is_sent_back() {
     let mut document = document("put", json!({"source": text()}));
     let read = "/paths/~1widgets~1{id}/get/responses/200/content/application~1json/schema/properties/source";
     document.pointer_mut(read).unwrap()["readOnly"] = json!(true);
-    let mut api = api(&document, "", replacing).await;
+    let mut api = api(&document, "", Store::respond).await;
     import(
         &mut api,
         json!({"name": "a", "source": "git@example.test:a"}),
@@ -119,11 +116,11 @@ async fn an_unread_value_of_any_type_stops_only_an_object_that_others_have_set_u
         ),
     ] {
         let document = only_in_requests(json!({"retention": schema}));
-        let mut created = api(&document, "", without("retention", replacing)).await;
+        let mut created = api(&document, "", without("retention", Store::respond)).await;
         created.converges(&json!({"name": "a"})).await;
         created.converges(&json!({"name": "b"})).await;
 
-        let mut imported = api(&document, "", without("retention", replacing)).await;
+        let mut imported = api(&document, "", without("retention", Store::respond)).await;
         import(&mut imported, json!({"name": "a", "retention": value})).await;
         let error = imported.refused_plan(&json!({"name": "b"})).await;
         assert!(error.contains("may erase a value: `retention"), "{error}");
@@ -137,13 +134,13 @@ async fn an_unread_value_of_any_type_stops_only_an_object_that_others_have_set_u
 #[tokio::test]
 async fn a_value_that_only_the_real_response_has_is_sent_back() {
     let document = only_in_requests(json!({"days": {"type": "integer"}}));
-    let mut trusting = api(&document, "", replacing).await;
+    let mut trusting = api(&document, "", Store::respond).await;
     import(&mut trusting, json!({"name": "a", "days": 3650})).await;
     trusting.converges(&json!({"name": "b"})).await;
     assert_eq!(trusting.first()["days"], 3650);
 
     let mapping = mapping("{attributes: {days: {read: never}}}");
-    let mut wary = api(&document, &mapping, replacing).await;
+    let mut wary = api(&document, &mapping, Store::respond).await;
     import(&mut wary, json!({"name": "a", "days": 3650})).await;
     let error = wary.refused_plan(&json!({"name": "b"})).await;
     assert!(error.contains("`days`"), "{error}");
@@ -160,7 +157,7 @@ async fn a_document_can_say_that_an_omitted_secret_is_kept() {
         document("put", json!({"password": described})),
         by_operation,
     ] {
-        let mut api = api(&document, "", without("password", Store::respond)).await;
+        let mut api = api(&document, "", without("password", merging)).await;
         import(&mut api, json!({"name": "a", "password": "her-own"})).await;
         api.converges(&json!({"name": "b"})).await;
         assert_eq!(api.first()["password"], "her-own");
@@ -171,7 +168,7 @@ async fn a_document_can_say_that_an_omitted_secret_is_kept() {
 async fn a_removed_secret_is_cleared_and_an_unconfigured_one_stays() {
     for update in ["put", "patch"] {
         let document = document(update, json!({"api_token": text()}));
-        let mut api = api(&document, "", Store::respond).await;
+        let mut api = api(&document, "", merging).await;
         api.converges(&json!({"name": "a"})).await;
         api.set("api_token", json!("set-by-hand"));
         api.converges(&json!({"name": "b"})).await;
@@ -215,7 +212,7 @@ async fn a_removed_secret_that_no_read_shows_is_cleared_once() {
     let mapping = mapping("{attributes: {password: {read: never, kept_by: omission}}}");
     for schema in [text(), password()] {
         let document = document("put", json!({"password": schema}));
-        let mut api = api(&document, &mapping, without("password", Store::respond)).await;
+        let mut api = api(&document, &mapping, without("password", merging)).await;
         api.converges(&json!({"name": "a", "password": "first-secret"}))
             .await;
         api.converges(&json!({"name": "a"})).await;

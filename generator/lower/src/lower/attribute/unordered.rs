@@ -11,7 +11,7 @@ use crate::infer::prose;
 use crate::lexicon::ordering;
 use crate::lower::field::Field;
 use crate::lower::field::per_body::Shapes;
-use crate::model::{Attribute, Equality, Fact, Kind, Validator};
+use crate::model::{Attribute, Equality, Fact, Form, Kind, Validator};
 use crate::openapi::{Api, Schema, Shape};
 use std::rc::Rc;
 
@@ -88,7 +88,10 @@ pub fn apply(attribute: &mut Attribute, evidence: Evidence) {
             "its description says that the order does not matter"
         }
         Evidence::Guessed(because) if matches!(attribute.kind, Kind::List(_)) => {
-            attribute.equality = Equality::Unordered;
+            // The runtime learns an order from a write, but not that two spellings are one address.
+            if !matches!(attribute.equality, Equality::Form(Form::Ip | Form::Ipv6)) {
+                attribute.equality = Equality::Unordered;
+            }
             because
         }
         Evidence::Guessed(_) => return,

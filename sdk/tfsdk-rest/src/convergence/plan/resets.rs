@@ -27,7 +27,7 @@ pub(crate) fn reset_removed(
     prior: &Value,
     plan: &mut Value,
 ) {
-    if !Kind::Object(attributes).has(Attribute::is_reset) {
+    if !Kind::Object(attributes).has(Attribute::is_removable) {
         return;
     }
     let traversal = Traversal::new(attributes, [prior, config]);

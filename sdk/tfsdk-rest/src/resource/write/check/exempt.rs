@@ -4,6 +4,7 @@
 //! | --- | --- | --- |
 //! | `note` goes from `""` to null | The server's value stays empty | `changes_only_state` |
 //! | `password` is configured after an import | The object may have it already | `changes_only_state` |
+//! | `x_caller`, a header of the create | It describes only that request. The plan warns | `describes_create` |
 //! | `force`, a parameter of the delete | The API does not store it | `is_for_the_api` |
 //!
 //! A `chain` is the changed attribute, after those that contain it: `[login, password]` for `login.password`.
@@ -70,6 +71,17 @@ fn is_option_of_create(resource: &RestResource, chain: &[&Attribute]) -> bool {
     let has_secret = chain.iter().any(|attribute| may_be_secret(attribute))
         || chain[chain.len() - 1].kind.has(may_be_secret);
     is_sent_by_create && is_unreadable(chain) && !can_update(resource, chain) && !has_secret
+}
+
+/// Whether it is only a header or a cookie of the create, which describes that request and not the object.
+pub(super) fn describes_create(resource: &RestResource, chain: &[&Attribute]) -> bool {
+    let declaration = resource.declaration;
+    let mut creates = declaration.binding.create.iter();
+    chain[0].sent == Sent::Never
+        && is_unreadable(chain)
+        && !may_be_secret(chain[0])
+        && !can_update(resource, chain)
+        && creates.any(|create| write::is_parameter(declaration, create, chain))
 }
 
 /// Whether the API is meant to store the value from a create or an update.

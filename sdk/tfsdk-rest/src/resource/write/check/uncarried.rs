@@ -11,7 +11,7 @@
 //!
 //! `write::takes` asks whether an operation can send a value, and `write::had` whether a request really did.
 
-use super::exempt::{changes_only_state, is_for_the_api};
+use super::exempt::{changes_only_state, describes_create, is_for_the_api};
 use crate::declaration::{Attribute, Kind, Method, Operation, When};
 use crate::exchange::Exchange;
 use crate::exchange::ledger::Ledger;
@@ -34,7 +34,12 @@ pub(super) fn warn_of_fixed_changes(
     diagnostics: &mut Diagnostics,
 ) {
     for chain in uncarried_changes(resource, decision, |chain| can_update(resource, chain)) {
-        warn_of_fixed(&chain, diagnostics);
+        if describes_create(resource, &chain) {
+            let detail = "Only the create sends it, so its new value only changes the state.";
+            warn(&chain, detail, diagnostics);
+        } else {
+            warn_of_fixed(&chain, diagnostics);
+        }
     }
 }
 
@@ -42,8 +47,11 @@ pub(super) fn warn_of_fixed_changes(
 /// readable value, since the server may derive it from another.
 pub(crate) fn check_updatable(resource: &RestResource, decision: &Decision) -> Result<(), Failure> {
     let has_update = resource.declaration.binding.update.is_some();
-    let is_tolerated =
-        |chain: &[&Attribute]| can_update(resource, chain) || has_update && !is_unreadable(chain);
+    let is_tolerated = |chain: &[&Attribute]| {
+        can_update(resource, chain)
+            || has_update && !is_unreadable(chain)
+            || describes_create(resource, chain)
+    };
     let fixed = uncarried_changes(resource, decision, is_tolerated);
     if fixed.is_empty() {
         return Ok(());
@@ -124,6 +132,7 @@ fn unsent_changes(
     let ledger = exchange.ledger().clone();
     let is_accounted_for = |chain: &[&Attribute]| {
         is_checked_by_read(resource, &ledger, chain)
+            || describes_create(resource, chain)
             || is_first_value_of_trigger(resource, chain, decision.phase)
             || switches::belongs_to_switch(resource, chain, decision.phase)
             || ledger
@@ -234,11 +243,13 @@ fn check_current_secrets(exchange: &Exchange<'_>) -> Result<(), Failure> {
 }
 
 pub(crate) fn warn_of_fixed(chain: &[&Attribute], diagnostics: &mut Diagnostics) {
-    let detail = format!(
-        "`{}` cannot be updated. No update of this object can send it. Restore the value, add it to `ignore_changes`, \
-         or replace the object with `terraform apply -replace`.",
-        address(chain)
-    );
+    let detail = "No update of this object can send it. Restore the value, add it to `ignore_changes`, or replace the \
+         object with `terraform apply -replace`.";
+    warn(chain, detail, diagnostics);
+}
+
+fn warn(chain: &[&Attribute], detail: &str, diagnostics: &mut Diagnostics) {
     let path = AttributePath::root().attribute(chain[0].name);
+    let detail = format!("`{}` cannot be updated. {detail}", address(chain));
     Warning::StateOnly.report_at(path, "A value cannot be updated", detail, diagnostics);
 }
