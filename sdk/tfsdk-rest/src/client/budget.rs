@@ -5,9 +5,11 @@
 //!
 //! | Count | Limit |
 //! | --- | --- |
-//! | The retries of a request | `max_retries`. One is free if it follows a rate limit under which other RPCs got through |
+//! | The retries of a request; under a rate limit, those since another RPC last got through | `max_retries` |
 //! | The attempts of a request, for any reason | [`MOST_ATTEMPTS`] |
 //! | All requests | [`MOST_REQUESTS`] |
+//!
+//! Nothing that the RPC itself does earns a retry, and nothing at all lowers the other two counts.
 
 use super::limits::Limits;
 use super::{Client, SendError};
@@ -29,8 +31,8 @@ const MOST_REQUESTS: u32 = 100_000;
 /// Enough for a request that competes with those of nine other RPCs for a rate limit, and wins one time in ten.
 const MOST_ATTEMPTS: u32 = 200;
 
-/// How often the backoff doubles without a retry being spent.
-const FREE_DOUBLINGS: u32 = 3;
+/// How often the backoff doubles while other RPCs get through.
+const DOUBLINGS_IN_COMPETITION: u32 = 3;
 
 /// What one RPC has sent.
 #[derive(Debug, Default)]
@@ -52,8 +54,6 @@ struct Attempts {
     /// The successes of other RPCs, when this request was first sent or last failed.
     successes_of_others: u64,
     is_rate_limited_write: bool,
-    /// Whether the last attempt was rate-limited while other RPCs got through.
-    has_lost_to_others: bool,
 }
 
 /// One request's view of the budget of its RPC.
@@ -141,8 +141,10 @@ impl<'a> Budget<'a> {
         let mut spent = self.spent();
         spent.last_response = Some(Instant::now());
         let attempts = spent.pending.entry(self.key).or_default();
-        attempts.has_lost_to_others =
-            is_rate_limited && successes_of_others > attempts.successes_of_others;
+        // The run is making progress, and must not fail because one request keeps losing the race.
+        if is_rate_limited && successes_of_others > attempts.successes_of_others {
+            attempts.retries = 0;
+        }
         attempts.successes_of_others = successes_of_others;
         attempts.is_rate_limited_write = is_rate_limited && self.is_write();
 
@@ -168,24 +170,26 @@ impl<'a> Budget<'a> {
     }
 
     pub(super) fn has_retry(&self) -> bool {
-        let (attempts, most) = (self.attempts(), self.limits().retry.most);
-        let is_affordable = attempts.has_lost_to_others || attempts.retries < most;
-        most > 0 && is_affordable && attempts.count < self.most_attempts()
+        let attempts = self.attempts();
+        attempts.retries < self.limits().retry.most && attempts.count < self.most_attempts()
     }
 
     /// Returns the number of attempts so far.
     pub(super) fn spend_retry(&self) -> u32 {
         let mut spent = self.spent();
         let attempts = spent.pending.entry(self.key).or_default();
-        attempts.retries += u32::from(!attempts.has_lost_to_others);
+        attempts.retries += 1;
         attempts.count
     }
 
     /// The pause before the next retry, unless the server asks for another.
     pub(super) fn backoff(&self) -> Duration {
         let attempts = self.attempts();
-        let free = attempts.count.saturating_sub(1).min(FREE_DOUBLINGS);
-        let factor = 2_u32.saturating_pow(attempts.retries.max(free));
+        let least = attempts
+            .count
+            .saturating_sub(1)
+            .min(DOUBLINGS_IN_COMPETITION);
+        let factor = 2_u32.saturating_pow(attempts.retries.max(least));
         self.limits().pause.saturating_mul(factor)
     }
 

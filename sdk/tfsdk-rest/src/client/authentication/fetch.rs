@@ -310,7 +310,7 @@ async fn with_retries<Attempt: Future<Output = Outcome>>(
             Outcome::Received(_) | Outcome::Permanent(_) => None,
         };
         match (wait.filter(|_| repetitions < MAX_RETRIES), outcome) {
-            (Some(wait), _) => tokio::time::sleep(wait).await,
+            (Some(wait), _) => tokio::time::sleep(wait.max(pause)).await,
             (None, Outcome::Received(response)) => return Ok(*response),
             (None, Outcome::Transient(what) | Outcome::Permanent(what)) => {
                 return Err(Denied {

@@ -132,8 +132,8 @@ async fn the_rereads_of_another_refused_write_are_no_progress() {
     .await;
     let client = client(&mock.address, Some("token")).await;
     tokio::join!(run(&client, Rpc::Update), run(&client, Rpc::Update));
-    // Only the first read of one may earn the other a retry.
-    assert!((8..=9).contains(&count_puts(&mock)), "{:#?}", mock.lines());
+    // Only the first read of one is progress for the other.
+    assert!((8..=11).contains(&count_puts(&mock)), "{:#?}", mock.lines());
 }
 
 #[tokio::test]
