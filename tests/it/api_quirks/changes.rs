@@ -108,16 +108,20 @@ async fn removed_keys_are_sent_as_null_only_if_they_survive() -> Result<(), Fail
             response.status = 400;
         }
     });
-    for (api, count, warns) in [
+    for (api, count, fails) in [
         (replacing, 1, false),
         (FakeApi::rest(), 2, false),
         (rejecting, 2, true),
     ] {
         let mut bench = bench("keys-and-nested-collections", api).await?;
         bench.apply(BED, &before).await?;
-        let warnings = bench.apply(BED, &after).await?;
+        if fails {
+            let error = bench.core.apply(BED, after.clone()).await.unwrap_err();
+            assert!(error.to_string().contains("kept removed keys"), "{error}");
+        } else {
+            assert_eq!(bench.apply(BED, &after).await?, []);
+        }
         assert_eq!(bench.bodies("PATCH"), bodies[..count]);
-        assert_eq!(format!("{warnings:?}").contains("kept removed keys"), warns);
         bench.core.shut_down().await?;
     }
     Ok(())

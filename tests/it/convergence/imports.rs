@@ -23,7 +23,7 @@ async fn an_import_turns_off_no_flag_that_is_often_on() {
 }
 
 #[tokio::test]
-async fn an_imported_key_that_cannot_be_removed_is_reported_once() {
+async fn an_imported_key_that_cannot_be_removed_stays_a_diff() {
     let labels = json!({"labels": {"type": "object", "additionalProperties": text()}});
     let mut w = widget("put", labels, "", |one| {
         one["labels"] = json!({"system": "yes"})
@@ -31,8 +31,9 @@ async fn an_imported_key_that_cannot_be_removed_is_reported_once() {
     .await;
     w.on_server()["labels"] = json!({"system": "yes"});
     w.core.import(WIDGET, "1").await.unwrap();
-    assert!(w.apply(&json!({})).await.contains("before the import"));
-    assert_eq!(w.next(&json!({})).await, Action::NoOp);
+    let error = w.core.apply(WIDGET, json!({})).await.unwrap_err();
+    assert!(error.to_string().contains("`labels`"), "{error}");
+    assert_eq!(w.next(&json!({})).await, Action::Update);
 }
 
 /// The document has `role` in no response, and no update.

@@ -76,7 +76,7 @@ async fn a_change_between_plan_and_apply_is_drift_and_is_not_overwritten() {
 }
 
 #[tokio::test]
-async fn a_key_that_an_update_adds_is_the_servers_once_it_survives_its_removal() {
+async fn a_key_that_an_update_adds_is_the_servers() {
     let mut api = api(
         &document("patch", json!({"labels": labels()})),
         "",
@@ -92,9 +92,7 @@ async fn a_key_that_an_update_adds_is_the_servers_once_it_survives_its_removal()
     api.converges(&json!({"name": "a", "labels": {"a": "1"}}))
         .await;
     let config = json!({"name": "b", "labels": {"a": "1"}});
-    assert!(api.apply(&config).await.contains("edited"));
-    assert!(api.apply(&config).await.contains("does not remove"));
-    api.plan(&config).await.expect_empty();
+    api.converges(&config).await;
 }
 
 #[tokio::test]
@@ -220,10 +218,7 @@ async fn a_removed_value_never_becomes_one_that_the_plan_did_not_show() {
         .await;
         let mut config = json!({"name": "a", "days": 90, "ratio": 0.5, "mode": "fast"});
         api.converges(&config).await;
-        let result = api.try_apply(&json!({"name": "a"})).await;
-        // What stays after a whole object without it is probably the server's default.
-        assert_eq!(result.is_ok(), update == "put", "{result:?}");
-        let (Ok(message) | Err(message)) = result;
+        let message = api.fails(&json!({"name": "a"})).await;
         assert!(
             ["`days`", "`ratio`", "`mode`"]
                 .iter()

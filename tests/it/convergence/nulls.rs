@@ -23,14 +23,14 @@ async fn with_flag(method: &str, default: bool) -> Api {
 }
 
 #[tokio::test]
-async fn a_removed_flag_that_stays_true_twice_is_the_servers() {
+async fn a_removed_flag_that_stays_true_stays_a_diff() {
     for method in ["put", "patch"] {
         let (mut api, unset) = (with_flag(method, true).await, json!({"name": "a"}));
         api.converges(&json!({"name": "a", "enabled": true})).await;
-        assert!(api.fails(&unset).await.contains("still returns a value"));
-        assert!(api.apply(&unset).await.contains("as set by the server"));
-        assert_eq!(api.plan(&unset).await.action, Action::NoOp, "{method}");
-        api.converges(&json!({"name": "b"})).await;
+        for _ in 0..2 {
+            assert!(api.fails(&unset).await.contains("still returns a value"));
+            assert_eq!(api.plan(&unset).await.action, Action::Update, "{method}");
+        }
         assert_eq!(api.first()["enabled"], true);
         api.converges(&json!({"name": "b", "enabled": false})).await;
         assert_eq!(api.first()["enabled"], false);

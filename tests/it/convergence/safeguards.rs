@@ -211,7 +211,7 @@ async fn only_a_new_secret_replaces_the_one_that_the_create_has_shown() {
     let keeping = without("renewed_secrets");
     for (mapping, returned, stored, outcome) in [
         ("", DIGEST, TOKEN, Ok(false)),
-        ("", SALTED, TOKEN, Ok(true)),
+        ("", SALTED, TOKEN, Ok(false)),
         ("", NEW, NEW, Err(true)),
         (keeping.as_str(), NEW, TOKEN, Ok(true)),
         (volatile, NEW, NEW, Ok(false)),

@@ -360,6 +360,10 @@ async fn each_write_of_an_element_names_what_its_parent_and_siblings_have_lost()
                 .nth(1)
                 .and_then(|rest| rest.split('`').next());
             assert_eq!(named, path, "{action:?}: {error}");
+            // As `terraform untaint` does, so that the next write is an update.
+            let mut instance = api.core.state(RULE).cloned();
+            instance.iter_mut().for_each(|rule| rule.tainted = false);
+            api.core.set_state(RULE, instance);
         }
     }
 }

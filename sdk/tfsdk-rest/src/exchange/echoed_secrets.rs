@@ -5,13 +5,13 @@ use super::Exchange;
 use super::gate::has_string;
 use crate::declaration::Operation;
 use crate::failure::Failure;
-use crate::value::embedded;
-use crate::value::secrets::mask;
+use crate::value::secrets::{mask, may_be_secret};
+use crate::value::{changed, embedded, member};
 use crate::wire::request::Content;
 use std::collections::BTreeSet;
 use tfsdk::Diagnostics;
 use tfsdk::value::json::Json;
-use tfsdk_conventions::stamp;
+use tfsdk_conventions::{fold, stamp};
 
 impl Exchange<'_> {
     /// Records the unconfigured secrets in `body`.
@@ -22,9 +22,23 @@ impl Exchange<'_> {
 
         if self.is_main(operation) && self.transforms.is_none() {
             let mut echoed = &plain_secrets(body) & &plain_secrets(read.raw());
-            echoed.retain(|(_, text)| !has_string(content.config, text));
+            echoed.retain(|(name, text)| {
+                !has_string(content.config, text) && !self.follows_changed_secret(content, name)
+            });
             self.pre_read().sent_back.secrets = echoed;
         }
+    }
+
+    /// Whether the server derives the property `name` from a secret that the write changes, as `password_hash`.
+    fn follows_changed_secret(&self, content: Content<'_>, name: &str) -> bool {
+        self.attributes.iter().any(|attribute| {
+            let [plan, prior] =
+                [content.plan, content.prior].map(|object| member(object, attribute.name));
+            may_be_secret(attribute)
+                && (attribute.write_only || changed(attribute, plan, prior))
+                && fold(name) != fold(attribute.name)
+                && fold(name).contains(&fold(attribute.name))
+        })
     }
 
     /// A value reads as before once it is sent back. A hash does not, because the server hashes it again.

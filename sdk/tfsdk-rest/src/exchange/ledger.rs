@@ -96,6 +96,8 @@ pub(crate) struct Ledger {
     doubted_secrets: BTreeSet<String>,
     /// The generated secrets for which the response to a write had the mask of another value.
     outdated_secrets: BTreeSet<String>,
+    /// Whether the server has reset a configured argument that an update omitted.
+    has_reset_configured: bool,
     /// Whether a read of the parent has lacked the element that a write removed.
     is_removal_confirmed: bool,
     /// The objects in the accepted responses, if they may have a new secret.
@@ -213,6 +215,14 @@ impl Ledger {
 
     pub(crate) fn take_responses(&mut self) -> Vec<Value> {
         std::mem::take(&mut self.responses)
+    }
+
+    pub(crate) fn mark_configured_reset(&mut self) {
+        self.has_reset_configured = true;
+    }
+
+    pub(crate) fn has_reset_configured(&self) -> bool {
+        self.has_reset_configured
     }
 
     pub(crate) fn mark_processing(&mut self) {

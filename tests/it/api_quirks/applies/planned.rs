@@ -25,7 +25,7 @@ async fn a_stated_patch_keeps_the_change_of_another_writer() {
         let warnings = bench
             .apply_after(&config, |server| server.widget["mode"] = json!("off"))
             .await;
-        assert_has(&warnings.unwrap(), "`mode`");
+        assert_eq!(warnings.unwrap(), "");
         assert_eq!(bench.bodies("PATCH /widgets/1"), [sent], "{version} {body}");
     }
 }

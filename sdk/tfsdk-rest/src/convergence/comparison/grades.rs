@@ -17,7 +17,8 @@
 
 use super::Comparison;
 use super::node::{Keys, Node, Role};
-use super::spelling::includes;
+use super::significance::with_parsed_documents;
+use super::spelling::{has_same_letters, includes};
 use super::tolerance::WrittenValue;
 use super::unapplied::{ignores_tag, keeps_removed_attribute};
 use crate::convergence::is_unread;
@@ -138,6 +139,10 @@ impl Comparison<'_> {
         {
             written.stored = stored;
         }
+        // After an import, the prior state has the server's spelling, so its return shows no ignored write.
+        if self.memory.has_missed_write() && is_other_spelling(node) {
+            (written.sent_before, written.stored_before) = (&Value::Null, &Value::Null);
+        }
         written.grade(node.attribute, node.kind)
     }
 }
@@ -149,6 +154,11 @@ fn is_imported_create_only_secret(node: &Node<'_>) -> bool {
         && node.config != node.prior
         && !node.config.is_null()
         && is_unread(node.attribute, node.stored, node.config)
+}
+
+fn is_other_spelling(node: &Node<'_>) -> bool {
+    let [sent, stored] = [node.config, node.stored].map(with_parsed_documents);
+    has_same_letters(&sent, &stored)
 }
 
 /// Whether the response may lack the value although the server has it.

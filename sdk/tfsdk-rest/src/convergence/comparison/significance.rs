@@ -35,11 +35,7 @@ impl Comparison<'_> {
             return Significance::Harmless;
         }
         if has_only_additions(node, found) {
-            return if self.is_contested(node) {
-                Significance::Harmless
-            } else {
-                Significance::Addition
-            };
+            return Significance::Addition;
         }
         let [prior, config, document] = [node.prior, node.config, found].map(with_parsed_documents);
         if has_only_added_keys(&prior, &config, &document) {
@@ -121,7 +117,7 @@ pub(super) fn of_rewrite(node: &Node<'_>, resemblance: Resemblance) -> Significa
     }
 }
 
-fn with_parsed_documents(value: &Value) -> Value {
+pub(super) fn with_parsed_documents(value: &Value) -> Value {
     match value.undynamic() {
         Value::List(all) | Value::Set(all) => Value::list(all.iter().map(with_parsed_documents)),
         Value::String(text) if json_text::parse_document(text).is_some() => {

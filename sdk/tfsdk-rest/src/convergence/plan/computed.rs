@@ -13,7 +13,7 @@
 use super::identity::{Identity, predict_ids};
 use crate::convergence::stale::stale_members;
 use crate::convergence::visit::{Place, Then, Traversal};
-use crate::declaration::{Attribute, Equality, Kind, Presence, Resource, Sent};
+use crate::declaration::{Attribute, Equality, Kind, Presence, Resource};
 use crate::value::followers::{Changes, Tie};
 use crate::value::{changed, collection, declared, elements, member, put};
 use crate::wire::request::is_of_another_variant;
@@ -83,7 +83,7 @@ fn unsent_ids(list: &Attribute) -> Vec<&'static str> {
     let is_unsent_id = |attribute: &&Attribute| {
         id::OPAQUE.contains(&attribute.name)
             && attribute.presence == Presence::Computed
-            && attribute.sent == Sent::Never
+            && !attribute.is_sent_back()
             && attribute.returned
             && attribute.may_follow_name()
     };

@@ -115,8 +115,8 @@ fn is_in_subset(attributes: &[Attribute], place: &str) -> bool {
 
 /// What the writes show about the values that have changed beside their plan.
 pub(super) fn evidence_of_resets(exchange: &Exchange<'_>, decision: &Decision) -> Evidence {
-    // The server has reset arguments, so any change is suspect.
-    if exchange.ledger().has_adapted(Adaptation::RestoreReset) {
+    // Any change is then suspect. An unconfigured value proves less, since the server may empty its own.
+    if exchange.ledger().has_reset_configured() {
         Evidence::MayBeReset
     } else if may_clear_others(decision) {
         Evidence::MayFollow

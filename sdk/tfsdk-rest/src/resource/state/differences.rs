@@ -57,9 +57,11 @@ pub(super) fn outcome(
     }
     match difference.significance {
         Significance::Harmless => Outcome::Silence,
-        _ if is_kept_change_of_others(written, difference, stored) => Outcome::Silence,
         Significance::Addition => Outcome::Warning(Warning::AddedElements),
         Significance::Unsendable => Outcome::Warning(Warning::StateOnly),
+        Significance::Contradiction if is_kept_change_of_others(written, difference, stored) => {
+            Outcome::Silence
+        }
         Significance::Contradiction if is_never_shown(written, difference, stored) => {
             Outcome::Warning(Warning::UnreadableValue)
         }

@@ -15,6 +15,7 @@ use crate::failure::Failure;
 use crate::private_state::Seen;
 use crate::resource::state::settle::fill_unknown;
 use crate::resource::waiting::{self, consistency};
+use crate::resource::write::renewed_secrets;
 use crate::resource::{create, identity};
 use crate::value::{at, fill, put};
 use crate::wire;
@@ -64,7 +65,9 @@ pub(super) async fn locate_updated(
     }
     // The response to the write of an element is its parent, whose id is not the resource's.
     let returns_parent = declaration.binding.element.is_some();
-    if !returns_parent && let Ok(Some(returned)) = exchange.object(main, accepted) {
+    if !returns_parent && let Ok(Some(mut returned)) = exchange.object(main, accepted) {
+        let prior = update.request.prior;
+        renewed_secrets::keep_in_response(declaration, exchange, prior, &mut returned.value);
         copy_if_unknown(&keys, plan, &returned.value, &mut progress.arguments);
         let has_keys_of =
             |object| identity::differing_ids(declaration, object, &returned.value).is_empty();

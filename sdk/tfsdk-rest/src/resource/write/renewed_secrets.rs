@@ -4,7 +4,7 @@
 //! | --- | --- | --- |
 //! | Its mask, its digest, or a hash such as `$2a$…` | The old value | Succeeds |
 //! | A string with the shape of a digest, such as 64 hexadecimal digits, which the secret does not have | The old value | Succeeds |
-//! | Any other value, if the attribute is `volatile` | That value | Succeeds |
+//! | Any other value, if the attribute is `volatile`. For the shape of a digest, it must also be `read: never` | That value | Succeeds |
 //! | A value of the same format that is not that of a digest | That value | Fails if its plan showed the old one |
 //! | Anything else | The old value | Fails |
 //!
@@ -15,7 +15,7 @@ use crate::declaration::{Attribute, Kind, Plan, Resource, Safeguard};
 use crate::exchange::Exchange;
 use crate::failure::{Failure, Observation, Trait, Warning};
 use crate::value::secrets::{derived, mask};
-use crate::value::{at, is_empty, member, put};
+use crate::value::{at, declared, is_empty, member, put};
 use tfsdk::{Diagnostics, Value};
 
 /// Puts the new secrets into `state`, and returns the names of the top-level attributes that this has changed.
@@ -56,6 +56,30 @@ pub(crate) fn take(
         .collect()
 }
 
+/// Gives `returned`, the response to an update, the `prior` secrets in place of what may be their digests. [`take`]
+/// judges those later.
+pub(crate) fn keep_in_response(
+    declaration: &'static Resource,
+    exchange: &Exchange<'_>,
+    prior: &Value,
+    returned: &mut Value,
+) {
+    let baseline = exchange.pre_read().baseline();
+    // Without a read before the update, nothing shows that reads hide a secret.
+    if baseline.is_none() && declaration.binding.read.is_some() {
+        return;
+    }
+    let read = baseline.as_ref().map_or(&Value::Null, |read| &read.value);
+    for (address, attribute) in
+        differing_secrets(declaration.attributes, "", [read, prior, returned])
+    {
+        let old = at(prior, &address);
+        if may_be_digest(attribute, old, at(returned, &address)) {
+            put(returned, &address, old.clone());
+        }
+    }
+}
+
 /// Gives `state` back the secrets from `before` for which the response to a follow-up had only a hash or a digest. One
 /// of the secret's own format counts as a new secret if the request `may_rotate`.
 pub(super) fn restore_digested(
@@ -78,9 +102,8 @@ pub(super) fn restore_digested(
         if let Kind::Object(members) = attribute.kind {
             restore_digested(members, may_rotate, old, &mut new);
         } else {
-            let is_expected = may_rotate || attribute.plan == Plan::ChangesOnUpdate;
             let is_hash = is_long(&new) && is_hash_of(old, &new);
-            let is_in_doubt = !is_expected && new.as_str().is_some_and(derived::looks_like_digest);
+            let is_in_doubt = !may_rotate && may_be_digest(attribute, old, &new);
             if is_hash || is_in_doubt || derived::may_be_digest_of(old, &new) {
                 new.clone_from(old);
             }
@@ -114,14 +137,23 @@ fn differing_secrets(
 }
 
 fn is_renewal(exchange: &Exchange<'_>, attribute: &Attribute, old: &Value, new: &Value) -> bool {
-    if attribute.plan == Plan::ChangesOnUpdate {
-        return !derived::may_be_digest_of(old, new);
+    if may_be_digest(attribute, old, new) {
+        return false;
     }
-    // A keyed digest of a secret with the shape of one looks just like a new secret.
-    let is_evidently_new =
-        |(new, old)| derived::has_same_format(new, old) && !derived::looks_like_digest(new);
     let texts = new.as_str().zip(old.as_str());
-    texts.is_none_or(is_evidently_new) && exchange.has(Safeguard::RenewedSecrets)
+    let has_same_format = texts.is_none_or(|(new, old)| derived::has_same_format(new, old));
+    attribute.plan == Plan::ChangesOnUpdate
+        || (has_same_format && exchange.has(Safeguard::RenewedSecrets))
+}
+
+/// The keyed digest of a secret that has the shape of a digest looks just like a new secret. Only the mapping can tell
+/// them apart. A draft lets any returned attribute change, so that alone is no statement.
+fn may_be_digest(attribute: &Attribute, old: &Value, new: &Value) -> bool {
+    let is_stated_renewal = attribute.plan == Plan::ChangesOnUpdate && !attribute.returned;
+    if is_stated_renewal {
+        return derived::may_be_digest_of(old, new);
+    }
+    new.as_str().is_some_and(derived::looks_like_digest)
 }
 
 fn report_other_value(
@@ -135,9 +167,14 @@ fn report_other_value(
         "The API returned another value for `{address}`, which may be a new secret or only stand for the old one. \
          The state keeps the old value. Check that it still works."
     ));
+    let is_returned =
+        declared(declaration.attributes, &address).is_some_and(|secret| secret.returned);
     let line = Observation::Attribute(address, Trait::ComputedChanged);
     let condition = "updates renew this secret";
-    let detail = detail.suggest_if(condition, declaration.type_name, &line);
+    let mut detail = detail.suggest_if(condition, declaration.type_name, &line);
+    if is_returned {
+        detail = detail.also_for_maintainer("Also give the attribute `read: never`.");
+    }
     if exchange.has(Safeguard::RenewedSecrets) {
         let otherwise = "Otherwise give the resource `safeguards: {renewed_secrets: false}`.";
         exchange.report_wrong_result(summary, detail.also_for_maintainer(otherwise), diagnostics);

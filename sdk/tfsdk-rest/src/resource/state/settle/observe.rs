@@ -6,7 +6,10 @@
 //! ```
 
 use super::{Observed, Written};
-use crate::convergence::{WriteValues, compare_read, compare_write, keep_secrets, removal};
+use crate::convergence::findings::Significance;
+use crate::convergence::{
+    Difference, WriteValues, compare_read, compare_write, keep_secrets, removal,
+};
 use crate::resource::ownership::shared_collections;
 use crate::resource::preserve::before;
 use crate::resource::update::verify;
@@ -62,12 +65,16 @@ pub(super) fn observe(written: Written<'_>, mut stored: Value) -> Observed {
 /// Like `observe`. If the server turns out to shuffle a list, the memory learns that, and a second comparison ignores its order.
 pub(super) async fn observe_in_any_order(written: Written<'_>, stored: Value) -> Observed {
     let observed = observe(written, stored);
-    let is_shuffled =
-        !observed.compared.differences.is_empty() && Box::pin(shuffles(written, &observed)).await;
-    match is_shuffled {
-        true => observe(written, observed.stored),
-        false => observed,
+    // The search takes many reads, so it is only for a difference that would be reported.
+    let is_reported = |difference: &Difference| {
+        difference.significance != Significance::Harmless || written.exchange.client.is_inspected()
+    };
+    if observed.compared.differences.iter().any(is_reported)
+        && Box::pin(shuffles(written, &observed)).await
+    {
+        return observe(written, observed.stored);
     }
+    observed
 }
 
 /// Whether a list differs from the plan because the server shuffles it. That takes further reads, and a prior state to

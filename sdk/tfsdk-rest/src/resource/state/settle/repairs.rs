@@ -16,7 +16,7 @@ use crate::failure::Failure;
 use crate::resource::ownership::shared_collections;
 use crate::resource::repair::{self, Round};
 use crate::resource::write::follow_ups;
-use crate::value::{Misfit, declared};
+use crate::value::{Misfit, declared, member};
 use tfsdk::Diagnostics;
 
 /// What the repairs of one write have shown.
@@ -85,6 +85,10 @@ impl Repairs {
             else {
                 return;
             };
+            let is_configured = |name: &&str| !member(written.content.config, name).is_null();
+            if repair.proves_resets() && repair.lost.iter().any(is_configured) {
+                written.exchange.ledger().mark_configured_reset();
+            }
             let mut stored = match Box::pin(repair::repair(written, &repair)).await {
                 Ok(found) => {
                     self.misfits = Some(found.misfits);

@@ -155,7 +155,9 @@ impl Finder {
             return;
         };
         for (key, value) in stored {
-            let is_hidden = !planned.contains_key(key) && !prior.contains_key(key);
+            // A server may change the letter case of the keys.
+            let mut known = planned.keys().chain(prior.keys());
+            let is_hidden = !known.any(|own| own.eq_ignore_ascii_case(key));
             if is_hidden
                 && !is_empty(value)
                 && let Ok(json) = encode::json(element, value, self.phase)
