@@ -11,6 +11,9 @@ fn one_at_a_time(store: &mut Store, line: &str, body: &Json) -> Response {
     if line == "POST /widgets" && (store.count > 0 || body["name"] == "taken") {
         return (409, json!({"message": "conflict"}));
     }
+    if line == "GET /widgets" {
+        return store.respond(line, body);
+    }
     store.count = match line {
         "POST /widgets" => 2,
         _ => store.count.saturating_sub(1),

@@ -166,7 +166,9 @@ async fn a_full_update_keeps_the_members_that_have_requests_of_their_own() {
     let entry = format!("{{members: {{users: {{add: 'PUT {path}', remove: 'DELETE {path}'}}}}}}");
     let mut api = api(&document, &mapping(&entry), |store, line, body| {
         let (status, mut widget) = hiding(store, line, body);
-        widget["id"] = json!("w1");
+        if !widget.is_array() {
+            widget["id"] = json!("w1");
+        }
         (status, widget)
     })
     .await;

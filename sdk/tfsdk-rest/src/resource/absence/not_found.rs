@@ -78,7 +78,7 @@ pub(super) async fn verify_absence(
     }
 
     // Step 3.
-    if listed == Listed::Unknown {
+    if listed == Listed::Unknown && !unfound.shared.has_read_list().await {
         Box::pin(access::check_list(resource, exchange, known)).await?;
     }
     if !proxy::is_suspect(resource, &missing) {

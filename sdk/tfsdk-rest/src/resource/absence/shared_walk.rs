@@ -110,6 +110,11 @@ impl SharedWalk {
         }
     }
 
+    /// Whether the list was read to its last page, so that the client has access to it.
+    pub(super) async fn has_read_list(&self) -> bool {
+        matches!(*self.progress.lock().await, Progress::Walked { .. })
+    }
+
     /// Locks the wording of the last 404 known to come from the API, so that other reads wait while the caller checks
     /// one. `None` unless the walk has shown that the object is not listed.
     pub(super) async fn verified_404(
