@@ -11,7 +11,7 @@ use crate::infer::prose;
 use crate::lexicon::ordering;
 use crate::lower::field::Field;
 use crate::lower::field::per_body::Shapes;
-use crate::model::{Attribute, Equality, Fact, Form, Kind, Validator};
+use crate::model::{Attribute, Equality, Fact, Kind, Validator};
 use crate::openapi::{Api, Schema, Shape};
 use std::rc::Rc;
 
@@ -87,11 +87,11 @@ pub fn apply(attribute: &mut Attribute, evidence: Evidence) {
             reasons.retain(|reason| !reason.is(Fact::Set) && !reason.is(Fact::ComputedMembers));
             "its description says that the order does not matter"
         }
-        Evidence::Guessed(because) if matches!(attribute.kind, Kind::List(_)) => {
-            // The runtime learns an order from a write, but not that two spellings are one address.
-            if !matches!(attribute.equality, Equality::Form(Form::Ip | Form::Ipv6)) {
-                attribute.equality = Equality::Unordered;
-            }
+        // Elements with a format keep its equality. A write then shows the provider whether the server reorders them.
+        Evidence::Guessed(because)
+            if matches!(attribute.kind, Kind::List(_)) && attribute.equality == Equality::Exact =>
+        {
+            attribute.equality = Equality::Unordered;
             because
         }
         Evidence::Guessed(_) => return,
