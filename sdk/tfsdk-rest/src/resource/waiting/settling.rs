@@ -60,8 +60,9 @@ pub(super) async fn await_settled(
             saved::save(resource, underway);
             poll(resource, exchange, judge, underway, known).await
         }
-        // The id that a task has left is still to be checked, and `consistency` may require further reads.
-        _ if underway.has_finished || consistency::reads_must_agree(declaration) => Ok(None),
+        // `find` is still to check the id that a task has left.
+        _ if underway.has_finished && declaration.binding.find.is_some() => Ok(None),
+        _ if consistency::reads_must_agree(declaration) => Ok(None),
         _ => Ok(read),
     }
 }
