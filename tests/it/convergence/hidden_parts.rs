@@ -227,8 +227,8 @@ async fn what_a_to_keeps_out_of_a_body_is_named_if_it_is_lost() {
     let mut api = api(&document, &mapping("to: {jq: '{name}'}"), Store::respond).await;
     api.converges(&json!({"name": "a"})).await;
     api.set("zone", json!("north"));
-    let (Ok(report) | Err(report)) = api.try_apply(&json!({"name": "b"})).await;
-    assert!(report.contains("`zone`"), "{report}");
+    let error = api.fails(&json!({"name": "b"})).await;
+    assert!(error.contains("`zone`"), "{error}");
 }
 
 #[tokio::test]

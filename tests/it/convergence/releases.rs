@@ -72,7 +72,7 @@ async fn to_alone_does_not_convert_the_servers_value() {
     let mapping = mapping("attributes: {grace: {to: {jq: '. * 60'}}}");
     let mut api = api(&widgets(), &mapping, respond).await;
     rename(&mut api, json!({})).await;
-    assert_eq!(api.store().count, 2);
+    assert_eq!(api.store().count, 0, "no request has the server's default");
 }
 
 #[tokio::test]

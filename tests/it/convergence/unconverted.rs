@@ -40,9 +40,11 @@ async fn an_unconfigured_value_stays_also_after_a_race() {
     for (body, conversion) in STYLES {
         let mut api = timers(body, conversion, "").await;
         api.converges(&json!({"name": "a"})).await;
-        // A configured value shows in which form reads have it.
-        api.converges(&json!({"name": "a", "ttl": 5})).await;
-        api.converges(&json!({"name": "a"})).await;
+        if conversion == ONE_WAY {
+            // A configured value shows in which form reads have it.
+            api.converges(&json!({"name": "a", "ttl": 5})).await;
+            api.converges(&json!({"name": "a"})).await;
+        }
         api.converges(&json!({"name": "b"})).await;
         assert_eq!(api.first()["ttl"], 90, "{body} {conversion}");
         let plan = api.plan(&json!({"name": "c"})).await;

@@ -275,6 +275,14 @@ impl Exchange<'_> {
         if !evidence.restored.borrow().is_empty() {
             self.mask_undeclared_secrets(&body);
         }
+        let rewrites_whole = self
+            .transforms
+            .is_some_and(|all| all.rewrites_whole(operation));
+        if evidence.is_full && rewrites_whole {
+            let (names, mut dropped) = (payload.names(), self.pre_read().kept().to_vec());
+            dropped.retain(|property| !names.contains(&property.name()));
+            self.pre_read().sent_back.dropped = dropped;
+        }
         let sent_back = &mut self.pre_read().sent_back;
         sent_back.restored = evidence.restored.take();
         sent_back.unconverted = evidence.unconverted.take();

@@ -12,7 +12,7 @@
 //! | Which hooks and expressions does a type have? | `transforms`; `attribute` for validators and plan modifiers |
 //! | Where do they run? | `apply` on plans and after a delete; `requests`; `responses`; `error_checks`, `constraints` for an error in a 2xx; `constraints_tests` counts their work |
 //! | How is a jq expression evaluated? | `expression`; `evidence` for the reads before a write |
-//! | How does a write keep what an expression hides? | `original` finds the unconverted object; `stored` selects values that go back unconverted; `restore` puts back omitted parts; `one_way` is for a `to` without a `from` |
+//! | How does a write keep what an expression hides? | `original` finds the unconverted object; `stored` selects values that go back unconverted; `restore` puts back omitted parts; `one_way` is for a conversion without an inverse |
 //! | Which values are derived from secrets? | `secrets` |
 //! | How does `gen test` run the hooks of a crate? | `remote` runs them in another process; `site` names the running hook |
 
@@ -23,7 +23,7 @@
 // | What does a hook see? | `known`, `planning`, `outgoing`, `attempt`; `site` names the running hook |
 // | Which hooks and expressions does a type have? | `transforms`, `expression`; `attribute` for validators and plan modifiers |
 // | When do they run? | `apply` on plans and after a delete; `requests`; `responses`; `error_checks` for an error in a 2xx; `remote` in another process |
-// | How does a value survive a conversion without an exact inverse? | `evidence` has the earlier reads, and `original` the unconverted object; `stored` skips the conversion, `restore` puts back what it hides, and `one_way` is for a `to` without a `from` |
+// | How does a value survive a conversion without an exact inverse? | `evidence` has the earlier reads, and `original` the unconverted object; `stored` skips the conversion, `restore` puts back what it hides, and `one_way` is for one that has none at all |
 // | What do they make of secrets? | `secrets` |
 
 mod apply;

@@ -1,6 +1,7 @@
 //! What the gate has put into the bodies of one RPC, for the attempt after a rejection and the checks after the writes.
 
 use super::Omission;
+use crate::wire::request::kept::Kept;
 use std::collections::BTreeSet;
 
 #[derive(Debug, Default)]
@@ -9,6 +10,8 @@ pub(crate) struct SentBack {
     pub restored: BTreeSet<String>,
     /// Those that no further body gets.
     pub refused: BTreeSet<String>,
+    /// The unmanaged properties that an expression has kept out of a full body.
+    pub dropped: Vec<Kept>,
     /// The properties that the last body has in the server's form, and not as their `to` gives them.
     pub unconverted: BTreeSet<String>,
     /// Those that every further body converts.

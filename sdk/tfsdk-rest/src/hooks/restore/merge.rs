@@ -33,8 +33,8 @@ pub(super) struct Merge<'a> {
     pub from_expressions: &'a [Expression],
     pub to_expressions: &'a [Expression],
     pub read_only: BTreeSet<String>,
-    /// The strings that `to` takes from `from` as they are. Requests may not take the form that responses have.
-    pub passed_on: BTreeSet<String>,
+    /// The properties and strings that `to` may take from `from` as they are. Requests may not take the form that responses have.
+    pub passed_on: BTreeSet<(String, String)>,
     /// The objects with the values that a create sets.
     pub configured: Vec<Json>,
     pub removed: Vec<&'static Attribute>,
@@ -148,6 +148,14 @@ impl Site {
         }
     }
 
+    /// Whether users see a collection or an object.
+    fn has_parts(&self) -> bool {
+        matches!(
+            self.kind,
+            Some(Kind::List(_) | Kind::Set(_) | Kind::Map(_) | Kind::Object(_))
+        )
+    }
+
     /// The input of `from` without the value at this position.
     fn without_value(&self) -> Json {
         let mut whole = Json::clone(&self.whole);
@@ -194,9 +202,11 @@ impl Merge<'_> {
             }
             return new;
         }
-        let is_passed_on = new
-            .as_str()
-            .is_some_and(|text| self.passed_on.contains(text));
+        let text = new.as_str().filter(|_| !site.has_parts());
+        let is_passed_on = text.is_some_and(|text| {
+            self.passed_on
+                .contains(&(site.property.clone(), text.to_owned()))
+        });
         if site.is_configured || is_passed_on || is_mask(&site.property, stored) {
             return new;
         }
@@ -333,11 +343,7 @@ impl Merge<'_> {
                 |name: &String| stamp::is_of_server(name) || mention(self.from_expressions, name);
             return stored != base && (missing.is_empty() || !missing.iter().all(is_meant));
         }
-        let has_parts = matches!(
-            site.kind,
-            Some(Kind::List(_) | Kind::Set(_) | Kind::Map(_) | Kind::Object(_))
-        );
-        has_parts && !words(stored).is_subset(&words(base))
+        site.has_parts() && !words(stored).is_subset(&words(base))
     }
 }
 

@@ -113,7 +113,7 @@ impl<'a> Transforms<'a> {
             from_expressions: &from_expressions,
             to_expressions: &to_expressions,
             read_only: self.read_only(),
-            passed_on: embedded::strings(&decode(stored, Known::nothing())?),
+            passed_on: named_strings(&decode(stored, Known::nothing())?),
             configured: configured.unwrap_or_default(),
             removed: removed_attributes(to.decision),
         };
@@ -193,6 +193,19 @@ impl<'a> Transforms<'a> {
         let names = places.filter_map(|place| place.rsplit('/').next());
         names.map(pointer::unescape).collect()
     }
+}
+
+/// The strings at any depth, each with the name of its property.
+fn named_strings(json: &Json) -> BTreeSet<(String, String)> {
+    let mut strings = BTreeSet::new();
+    embedded::walk("", json, &mut |name, value| {
+        strings.extend(
+            value
+                .as_str()
+                .map(|text| (name.to_owned(), text.to_owned())),
+        );
+    });
+    strings
 }
 
 /// The attributes whose values the write clears.

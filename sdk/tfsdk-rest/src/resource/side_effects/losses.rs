@@ -70,6 +70,7 @@ fn lost_unmanaged(rpc: AfterWrites<'_>, after: &Json, source: Source) -> BTreeSe
     // The server computes a property that it has refused, and still returns.
     if resource.declaration.binding.element.is_none() {
         let mut refused = exchange.pre_read().withheld().to_vec();
+        refused.extend_from_slice(&exchange.pre_read().sent_back.dropped);
         refused.retain(|one| after.pointer(&one.pointer).is_none());
         doubtful.append(&mut refused);
     }
