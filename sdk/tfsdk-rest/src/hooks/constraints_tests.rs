@@ -1,4 +1,5 @@
 //! The work of rules and expressions with `$plan` grows with the number of elements, and not with its square.
+#![cfg(feature = "jq")]
 
 use super::expression::work;
 use super::{Json, Known, Owner, Transforms, check_constraints, check_planned_constraints};

@@ -30,7 +30,7 @@ mod apply;
 pub(crate) mod attempt;
 mod attribute;
 mod constraints;
-#[cfg(all(test, feature = "jq"))]
+#[cfg(test)]
 mod constraints_tests;
 mod error_checks;
 mod evidence;

@@ -172,7 +172,7 @@ async fn a_full_list_loses_one_element_for_each_new_one() {
 }
 
 #[tokio::test]
-async fn an_element_of_others_is_replaced_only_after_a_plan_has_shown_it() {
+async fn an_element_of_others_is_not_replaced_by_a_second_apply_either() {
     let draw = Draw {
         features: vec![Feature::Shared],
         ..Draw::default()
@@ -180,13 +180,11 @@ async fn an_element_of_others_is_replaced_only_after_a_plan_has_shown_it() {
     let mut run = created(draw, &[pool("a", 1)]).await;
     run.api.state().intrude(Intrusion::Add);
     let wanted = [pool("a", 1), pool("other2", 1)];
-    let error = apply(&mut run, &wanted).await.unwrap_err().to_string();
-    assert!(
-        error.contains("already has an element with this key"),
-        "{error}"
-    );
+    for _ in 0..2 {
+        let error = apply(&mut run, &wanted).await.unwrap_err().to_string();
+        assert!(error.contains("the API already has one"), "{error}");
+    }
     assert_eq!(run.api.take_writes(), [""; 0]);
-    assert_eq!(writes(&mut run, &wanted).await.len(), 2);
 }
 
 #[tokio::test]
