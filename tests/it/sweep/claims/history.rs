@@ -29,8 +29,6 @@ pub struct Step {
     pub action: Option<Action>,
     pub error: Option<String>,
     pub stops: BTreeSet<Stop>,
-    /// The error of a first attempt that has advised to apply again. The step then spans both attempts.
-    pub first_error: Option<String>,
     /// Without those of the refresh before it.
     pub exchanges: Vec<Exchange>,
 }
@@ -85,6 +83,12 @@ impl Exchange {
 }
 
 impl Step {
+    /// Whether it has failed because the server still has a removed value.
+    pub fn has_kept_removal(&self) -> bool {
+        let error = self.error.as_deref().unwrap_or_default();
+        error.contains("was removed from the configuration, but the API still returns")
+    }
+
     pub fn did(&self, action: Action) -> bool {
         self.action == Some(action) && self.error.is_none()
     }
@@ -200,22 +204,6 @@ impl Run {
             Err(failure) => Err(failure),
         };
         Ok(self.end(step, result))
-    }
-
-    /// Follows the advice for a removed value that may have returned to the server's default.
-    async fn apply_as_advised(&mut self, config: &Json) -> Result<Step, Failure> {
-        let mut step = self.apply(config).await?;
-        step.first_error = step
-            .error
-            .take_if(|error| error.contains("If it is the API's default, apply again."));
-        if step.first_error.is_some() {
-            let second = self.apply(config).await?;
-            (step.error, step.stops) = (second.error, second.stops);
-            [_, step.stored[1]] = second.stored;
-            [_, step.states[1]] = second.states;
-            step.exchanges.extend(second.exchanges);
-        }
-        Ok(step)
     }
 
     async fn import(&mut self, format: &str) -> Result<Step, Failure> {
@@ -370,7 +358,13 @@ impl History {
             ..Self::default()
         };
         for (index, config) in subject.configs.iter().enumerate() {
-            history.applies.push(run.apply_as_advised(config).await?);
+            let step = run.apply(config).await?;
+            // Every later apply would try that removal again.
+            let is_last = step.has_kept_removal();
+            history.applies.push(step);
+            if is_last {
+                break;
+            }
             if index == 1 {
                 run.revisit(&mut history, import_format, subject.is_named)
                     .await?;
@@ -430,9 +424,6 @@ impl fmt::Display for History {
                 "{:?} {} {:?}",
                 step.action, step.configs[1], step.error
             )?;
-            if let Some(error) = &step.first_error {
-                writeln!(formatter, "  first attempt: {error:?}")?;
-            }
             for exchange in &step.exchanges {
                 writeln!(formatter, "    {}", exchange.request.summary())?;
             }

@@ -1,6 +1,7 @@
 //! Lists and maps of which only the configured elements are Terraform's.
 
-use super::server::{start, writes};
+use super::server::{start, start_with, writes};
+use fake_api::Store;
 use serde_json::{Value, json};
 use tfsdk_rest::declaration::{
     Attribute, Binding, Endpoint, Equality, Kind, Provider, Resource, STRING, delete, get, list,
@@ -127,7 +128,7 @@ async fn what_somebody_takes_away_is_drift() -> Result<(), Failure> {
 
 #[tokio::test]
 async fn a_merge_patch_names_what_changes() -> Result<(), Failure> {
-    let (api, mut core) = start(&PROVIDER).await;
+    let (api, mut core) = start_with(&PROVIDER, Store::default()).await;
     let address = "kiosk_merged.a";
     let given = |settings: Value| json!({"title": "t", "settings": settings});
     core.apply(address, given(json!({"mode": "low"}))).await?;

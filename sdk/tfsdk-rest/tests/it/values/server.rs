@@ -7,8 +7,11 @@ use tfsdk_rest::declaration::Provider;
 use tfsdk_testing::Core;
 
 pub async fn start(provider: &'static Provider) -> (FakeApi, Core) {
-    let store =
-        Store::shallow().on_write(|path, object| object["id"] = json!(path.rsplit('/').next()));
+    start_with(provider, Store::shallow()).await
+}
+
+pub async fn start_with(provider: &'static Provider, store: Store) -> (FakeApi, Core) {
+    let store = store.on_write(|path, object| object["id"] = json!(path.rsplit('/').next()));
     let api = FakeApi::editing(store, |_, response| {
         if let Some(object) = response.body.as_object_mut() {
             object.remove("pin");

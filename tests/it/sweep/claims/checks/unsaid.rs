@@ -21,8 +21,8 @@ pub(super) const PROMISES: &[(&[&str], &[Meaning])] = &[
 const OF_SHEET: &[Meaning] = &[
     ("(each step succeeds)", succeeds),
     (
-        "(only an ambiguous flag takes two applies)",
-        repeats_rightly,
+        "(only an ambiguous flag outlasts its removal)",
+        keeps_only_ambiguous_flags,
     ),
     ("(each request has a row)", has_all_requests),
     ("(each input is named)", names_all_inputs),
@@ -65,7 +65,7 @@ fn succeeds(claim: &Claim<'_>) -> Verdict {
         };
         let is_refused = may_refuse && destroys;
         let is_announced = step.stops.contains(&Stop::Secret) && asks_about_stop(claim, error);
-        is_refused || lacks_requirement(claim, step) || is_announced
+        is_refused || lacks_requirement(claim, step) || is_announced || step.has_kept_removal()
     })
 }
 
@@ -79,13 +79,14 @@ fn asks_about_stop(claim: &Claim<'_>, error: &str) -> bool {
 }
 
 /// A removed flag that stays true may have been kept, or reset to a default of true. Unless a create has shown that
-/// default, the provider cannot distinguish the two, and fails once. Nothing else may need a second apply.
-fn repeats_rightly(claim: &Claim<'_>) -> Verdict {
+/// default, the provider cannot distinguish the two, and fails. No other removal may.
+fn keeps_only_ambiguous_flags(claim: &Claim<'_>) -> Verdict {
     let applies = &claim.history.applies;
-    let repeated = applies
+    let failed = applies
         .iter()
-        .filter_map(|step| Some((step, step.first_error.as_ref()?)));
-    each(repeated, |(step, error)| {
+        .filter(|step| step.has_kept_removal())
+        .filter_map(|step| Some((step, step.error.as_ref()?)));
+    each(failed, |(step, error)| {
         let is_ambiguous = |address: &str| {
             let hides_default = !applies[0].configured(address)[1].is_empty();
             let stored = claim.stored(step, address);
