@@ -248,7 +248,7 @@ fn terraform_reports_a_damaged_or_newer_model() {
     for (text, expected) in [
         (truncated, "is damaged"),
         (
-            &good.replace("format_version: 5", "format_version: 99"),
+            &good.replace("format_version: 6", "format_version: 99"),
             "too new",
         ),
     ] {

@@ -33,7 +33,7 @@ fn a_breaking_change_is_reported_recorded_and_then_settled() {
     write("api.json", &api(&["/drinks"], "size: {type: string}"));
     provider("", 0, "");
     assert_eq!(read(&log), "");
-    assert!(read(&model).contains("\nformat_version: 5\n"));
+    assert!(read(&model).contains("\nformat_version: 6\n"));
     write("old.yaml", &read(&model));
     write(&log, "# Mine\n");
 

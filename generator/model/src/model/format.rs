@@ -8,7 +8,7 @@ use serde::{Deserialize, Deserializer, Serialize, Serializer};
 use std::fmt;
 
 /// The format that is written; all earlier ones are read. Raise it in each release that adds a field or variant.
-pub const FORMAT_VERSION: u64 = 5;
+pub const FORMAT_VERSION: u64 = 6;
 
 /// The top-level key of the version. A model without it has version 1.
 pub const FORMAT_KEY: &str = "format_version";
