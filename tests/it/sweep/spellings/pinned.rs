@@ -289,6 +289,20 @@ async fn no_error_shows_a_key_or_a_value_from_inside_a_secret() {
 }
 
 #[test]
+fn a_map_with_default_values_gets_no_twin() {
+    let labels = json!({"type": "object", "additionalProperties": {"type": "string"}});
+    let document = document("put", json!({"labels": labels}));
+    let mapping = json!({"provider": {"default_values": ["labels"]},
+        "resources": {"widget": {"attributes": {"labels": {"write_only": "twin"}}}}});
+    let refusal = Generated::new(&document, &mapping, None).err().unwrap();
+    assert!(
+        refusal.detail.contains("`labels_all`"),
+        "{}",
+        refusal.detail
+    );
+}
+
+#[test]
 fn a_map_that_a_merge_patch_writes_gets_no_twin() {
     let keys = json!({"type": "object", "additionalProperties": {"type": "string"}});
     let mut document = document("patch", json!({"keys": keys}));

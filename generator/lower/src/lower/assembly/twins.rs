@@ -14,6 +14,7 @@ use crate::mapping::{ResourceMapping, Rule};
 use crate::model::{Attribute, AttributeMap, Equality, Kind, Nesting, Resource};
 use crate::source::Position;
 use std::collections::BTreeMap;
+use tfsdk_conventions::default_values::all_name;
 use tfsdk_conventions::suggestion::Suggestion;
 use tfsdk_conventions::twin;
 
@@ -54,7 +55,9 @@ pub fn add(
         if matches!(request, Request::Matched(_)) && !is_stored_secret(&chain) {
             continue;
         }
-        let Some(Obstacle { why, help }) = obstacle(name, resource, &address, &chain) else {
+        let found = obstacle(name, resource, &address, &chain);
+        let Some(Obstacle { why, help }) = found.or_else(|| with_defaults(context, &address))
+        else {
             resource.twins.push(address);
             continue;
         };
@@ -177,6 +180,20 @@ fn obstacle(
         &format!("the attribute `{taken}` already exists"),
         "give that attribute a `rename`",
     )
+}
+
+/// A collection with `default_values` has a computed copy, which is stored.
+fn with_defaults(context: Context<'_>, address: &str) -> Option<Obstacle> {
+    for collection in context.mapping.provider.default_values() {
+        let outer = collection.value.as_str();
+        if address == outer || address.starts_with(&format!("{outer}.")) {
+            return Some(Obstacle {
+                why: format!("the state would have its value in `{}`", all_name(outer)),
+                help: format!("remove `{outer}` from `default_values`"),
+            });
+        }
+    }
+    None
 }
 
 /// The line that makes a list of the outermost set on the way to `address`, if there is one.
