@@ -144,6 +144,8 @@ async fn an_imported_object_takes_the_twin_without_a_replacement() {
         api.plan(&twin("a", "open sesame", 1)).await.action,
         Action::Update
     );
+    let warning = api.apply(&twin("a", "open sesame", 1)).await;
+    assert!(warning.contains("only a create can send it"), "{warning}");
     api.converges(&twin("a", "open sesame", 1)).await;
     assert_eq!(
         api.plan(&twin("a", "open barley", 2)).await.action,
@@ -161,7 +163,7 @@ async fn only_another_value_replaces_an_object_whose_create_only_secret_leaves_t
         api.converges(&twin("a", "open sesame", 1)).await;
         if is_imported {
             api.import("w1").await;
-            api.converges(&twin("a", "open sesame", 1)).await;
+            api.apply(&twin("a", "open sesame", 1)).await;
         }
         for (value, action) in [
             ("open sesame", Action::Update),

@@ -156,6 +156,10 @@ fn changes(model: &Provider, inferred: Inferred) -> Vec<Change> {
     }
     let (mut old, mut new, name) = (model.clone(), model.clone(), &model.name);
     (old.resources, new.resources) = pairs(name, &model.resources, present(inferred.resources));
+    // Twins are added after the lock is merged, so the inferred form lacks them.
+    for (inferred, kept) in new.resources.values_mut().zip(old.resources.values()) {
+        inferred.twins.clone_from(&kept.twins);
+    }
     (old.data_sources, new.data_sources) = pairs(name, &model.data_sources, inferred.data_sources);
     (old.actions, new.actions) = pairs(name, &model.actions, present(inferred.actions));
     (old.ephemeral, new.ephemeral) = pairs(name, &model.ephemeral, present(inferred.ephemeral));

@@ -5,8 +5,9 @@
 //! | `password_wo` | *Withheld*: no state gets it, so a refresh does not compare it, and the memory has nothing of it |
 //! | `password_wo_version` | *Unavailable*: it is null, although the object keeps a value. No request may erase that |
 
-use super::{member, put};
+use super::{elements, member, put};
 use crate::declaration::{Attribute, Kind};
+use std::collections::BTreeMap;
 use tfsdk::Value;
 use tfsdk_conventions::twin;
 
@@ -16,6 +17,26 @@ pub(crate) fn is_withheld(secret: &Attribute, object: &Value) -> bool {
 
 pub(crate) fn is_unavailable(secret: &Attribute, object: &Value) -> bool {
     secret.has_twin && !member(object, &twin::version_name(secret.name)).is_null()
+}
+
+/// The secrets that are unavailable anywhere in `value`.
+pub(crate) fn unavailable(kind: &Kind, value: &Value) -> Vec<&'static Attribute> {
+    if !kind.has(|attribute| attribute.has_twin) {
+        return Vec::new();
+    }
+    if let Some(element) = kind.element() {
+        let entries = value.as_map().into_iter().flat_map(BTreeMap::values);
+        let all = entries.chain(elements(value));
+        return all.flat_map(|inner| unavailable(element, inner)).collect();
+    }
+    let mut found = Vec::new();
+    for attribute in kind.members() {
+        if is_unavailable(attribute, value) {
+            found.push(attribute);
+        }
+        found.extend(unavailable(&attribute.kind, member(value, attribute.name)));
+    }
+    found
 }
 
 /// `value` as a refresh has it: with null for each withheld secret.

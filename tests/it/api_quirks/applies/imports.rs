@@ -59,7 +59,7 @@ async fn a_secret_that_is_only_stored_is_named() {
     let config = json!({"name": "a", "password": "a-new-one"});
     assert_has(
         &bench.apply(&config).await.unwrap(),
-        "`password` is now in the state, but only a create can send it",
+        "`password` is now configured, but only a create can send it",
     );
     bench.plan(&config).await.expect(Action::NoOp);
 }

@@ -8,7 +8,7 @@
 //! | An import cannot see the configuration, so the next plan has the version | That plan may be an update |
 //! | No refresh reads a twin | It ends if a refresh has changed the stored secret |
 //! | A value that a failed update may have changed is sent again | It ends where the stored secret only gets a warning |
-//! | A request repeats only a configured value | It ends at a stop under `ignore_changes` |
+//! | A request repeats only a configured value | It ends at a stop for a twin that is removed, or under `ignore_changes` |
 //! | A twin needs its mapping line | It ends if the next mapping has no twin |
 
 use super::spelling::{self, Lists, Secrets, Spelling, each_object};
@@ -191,7 +191,7 @@ impl History {
             let (index, expected) = expected.copied().unzip();
             let found = found.map(|(_, event)| *event);
             if index.unwrap_or(self.events.len()) >= end
-                || found.is_some_and(Event::is_stop_for_ignored)
+                || found.is_some_and(Event::is_stop_for_unconfigured)
             {
                 break;
             }
@@ -226,9 +226,16 @@ impl Event {
         self.step == Step::Apply && self.writes.is_empty() && self.messages.is_empty()
     }
 
-    fn is_stop_for_ignored(&self) -> bool {
-        let names_version = |message: &Message| message.detail.contains("_wo_version` changes");
-        ignores_changes(&self.config) && self.messages.iter().any(names_version)
+    fn is_stop_for_unconfigured(&self) -> bool {
+        let config = self.config.to_string();
+        let mut quoted = self
+            .messages
+            .iter()
+            .flat_map(|message| message.detail.split('`'));
+        quoted.any(|name| {
+            name.ends_with("_wo_version")
+                && (ignores_changes(&self.config) || !config.contains(name))
+        })
     }
 }
 

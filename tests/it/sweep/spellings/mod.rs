@@ -71,36 +71,38 @@ fn record(play: Play, seed: u64, spelling: Spelling) -> History {
 
 /// For each other spelling of the draw, its first difference.
 fn compare(play: Play, seed: u64, is_verbose: bool) -> Vec<(Spelling, Option<String>)> {
-    let mut results = Vec::new();
-    for lists in [Lists::AsDrawn, Lists::Keyed] {
-        let usual = Spelling {
-            secrets: Secrets::Stored,
-            lists,
-        };
-        let mut expected = record(play, seed, usual);
-        let has_list = expected.has_list;
-        for other in expected.other_spellings() {
-            let mut difference = None;
-            for attempt in 0..ATTEMPTS {
-                if attempt > 0 {
-                    expected = record(play, seed, usual);
-                }
-                let found = record(play, seed, other);
-                if is_verbose && attempt == 0 {
-                    println!("{expected}\n{found}");
-                }
-                difference = expected.first_difference(&found);
-                if difference.is_none() {
-                    break;
-                }
-            }
-            results.push((other, difference));
-        }
-        if !has_list {
-            break;
-        }
+    let record_usual = |lists| {
+        let secrets = Secrets::Stored;
+        record(play, seed, Spelling { secrets, lists })
+    };
+    let mut usual = vec![record_usual(Lists::AsDrawn)];
+    if usual[0].has_list {
+        usual.push(record_usual(Lists::Keyed));
     }
-    results
+    let mut pairs = Vec::new();
+    for expected in &usual {
+        pairs.extend(
+            expected
+                .other_spellings()
+                .into_iter()
+                .map(|other| (expected, other)),
+        );
+    }
+    // Most of a run's time is pauses.
+    in_parallel(0, pairs.len() as u64, |index| {
+        let (expected, other) = pairs[index as usize];
+        let found = record(play, seed, other);
+        if is_verbose {
+            println!("{expected}\n{found}");
+        }
+        let again =
+            || record(play, seed, expected.spelling).first_difference(&record(play, seed, other));
+        let mut difference = expected.first_difference(&found);
+        for _ in 1..ATTEMPTS {
+            difference = difference.and_then(|_| again());
+        }
+        (other, difference)
+    })
 }
 
 /// Prints each difference, and returns how many pairs of runs there are, and how many of them differ.

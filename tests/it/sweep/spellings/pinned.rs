@@ -2,8 +2,6 @@
 
 use crate::convergence::api::{Api, Response, Store, api, content, document};
 use crate::sweep::generated::Generated;
-use base64::Engine;
-use base64::prelude::BASE64_STANDARD;
 use serde_json::{Value as Json, json};
 use tfsdk_testing::{Action, Core, unknown};
 
@@ -19,7 +17,7 @@ fn with_doors() -> Json {
 }
 
 fn mapping(doors: Json) -> Json {
-    let mut attributes = json!({"doors.code": {"write_only": "twin"}});
+    let mut attributes = json!({"doors.code": {"write_only": "twin", "optional": true}});
     if !doors.is_null() {
         attributes["doors"] = doors;
     }
@@ -150,6 +148,12 @@ async fn a_digest_follows_an_element_that_a_refresh_has_moved() {
     api.set("doors", json!([{"port": 443, "code": "second"}]));
     api.converges(&config).await;
     assert_eq!(codes(&api), ["first", "second"]);
+    api.set(
+        "doors",
+        json!([{"port": 443, "code": "second"}, {"port": 80, "code": "first"}]),
+    );
+    api.converges(&config).await;
+    assert_eq!(codes(&api), ["first", "second"]);
 }
 
 #[tokio::test]
@@ -177,7 +181,7 @@ async fn a_digest_that_is_stored_only_by_its_index_is_found() {
     let mut instance = api.core.state(WIDGET).cloned().unwrap();
     let mut private: Json = serde_json::from_slice(&instance.private).unwrap();
     let digests = json!({"doors.code@doors[0]": "AAECAwQFBgcICQoLDA0OD6JstWiohhzIGl/R9iGwZ/Y="});
-    private["twins"] = json!(BASE64_STANDARD.encode(digests.to_string()));
+    private["twins"] = digests;
     instance.private = private.to_string().into();
     api.core.set_state(WIDGET, Some(instance));
     api.converges(&widget("b", &doors)).await;

@@ -131,7 +131,7 @@ fn was_sent(written: Written<'_>, ledger: &Ledger, chain: &[&Attribute]) -> bool
 fn warn_of_unchecked(path: AttributePath, diagnostics: &mut Diagnostics) {
     let summary = format!("`{path}` was neither sent nor checked");
     let detail = format!(
-        "`{path}` is now in the state, but only a create can send it and no read shows it, so the object may have \
+        "`{path}` is now configured, but only a create can send it and no read shows it, so the object may have \
          another value. If it does, replace the object with `terraform apply -replace`."
     );
     Warning::StateOnly.report_at(path, summary, detail, diagnostics);

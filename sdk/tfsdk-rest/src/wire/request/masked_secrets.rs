@@ -4,7 +4,7 @@ use super::decision::Transition;
 use super::{Content, Phase};
 use crate::declaration::{Attribute, Kind, Presence};
 use crate::value::secrets::{mask, may_be_secret};
-use crate::value::{embedded, pointer};
+use crate::value::{embedded, pointer, withheld};
 use tfsdk::Value;
 use tfsdk::value::json::Json;
 
@@ -41,6 +41,9 @@ impl Masks {
                 evidence.push((attribute, false));
             }
         }
+        // Nothing shows that a read has the real value of such a twin.
+        let unavailable = withheld::unavailable(&Kind::Object(attributes), content.plan);
+        evidence.extend(unavailable.into_iter().map(|secret| (secret, true)));
         Self {
             attributes,
             evidence,

@@ -88,18 +88,10 @@ impl Conversion<'_> {
     ) {
         let (address, names) = (secret.address, &secret.names);
         let declared = result.clone();
-        let storing = self.holders_that_store(secret, &declared);
+        let origins = self.origins(secret, &declared);
         let mut all = BTreeMap::new();
         for (path, holder) in holders(&declared, address) {
-            let value = member(holder, names.stored);
-            let presented = match secret.change_of(holder) {
-                Some(change) => secret.withheld(change, value, ending),
-                // The prior value of a twin has come back into a holder that was to store its secret.
-                None if value.is_unknown() && !matches!(ending, Ending::Planned) => {
-                    Presented::doubtful()
-                }
-                None => unmarked(value, storing.get(&path).copied()),
-            };
+            let presented = secret.present(holder, origins.get(&path).copied(), ending);
             let Stored { value, version } = presented.stored.clone();
             edit(result, &path, |holder| {
                 names.present(holder, value, version)
@@ -123,46 +115,69 @@ impl Conversion<'_> {
         }
     }
 
-    /// For each holder in `result` that Terraform knows, whether the state may have its value.
-    fn holders_that_store(&self, secret: &Secret, result: &Value) -> BTreeMap<AttributePath, bool> {
+    /// By the path of each holder in `result` that the plan or the prior state has, its change.
+    fn origins<'s>(
+        &self,
+        secret: &'s Secret,
+        result: &Value,
+    ) -> BTreeMap<AttributePath, &'s Change> {
         let (mut in_prior, mut in_plan) = (BTreeMap::new(), BTreeMap::new());
         for change in &secret.changes {
-            if let Some(prior) = &change.prior {
-                in_prior.insert(&prior.path, !prior.is_withheld());
-            }
-            if let Some(planned) = &change.planned {
-                in_plan.insert(&planned.path, !change.will_be_withheld());
-            }
+            in_prior.extend(change.prior.as_ref().map(|prior| (&prior.path, change)));
+            in_plan.extend(
+                change
+                    .planned
+                    .as_ref()
+                    .map(|planned| (&planned.path, change)),
+            );
         }
-        let mut storing = BTreeMap::new();
+        let mut origins = BTreeMap::new();
         // The plan takes precedence.
-        for (object, stores) in [(self.prior, in_prior), (self.plan, in_plan)] {
+        for (object, changes) in [(self.prior, in_prior), (self.plan, in_plan)] {
             let twins = self.declaration.binding.twins;
             for (path, own) in continued(&secret.chain, twins, result, object) {
-                storing.extend(stores.get(&own).map(|stores| (path, *stores)));
+                origins.extend(changes.get(&own).map(|change| (path, *change)));
             }
         }
-        storing
-    }
-}
-
-/// A holder that Terraform does not know may be one that had a twin, and that someone has renamed.
-fn unmarked(value: &Value, stores: Option<bool>) -> Presented<'static> {
-    if !stores.unwrap_or(value.is_null()) {
-        return Presented::withheld(Stored::default());
-    }
-    let stored = Stored {
-        value: value.clone(),
-        version: Value::Null,
-    };
-    Presented {
-        stored,
-        digest: None,
-        sent: None,
+        origins
     }
 }
 
 impl Secret {
+    /// `origin` is the change of the holder that `holder` resembles.
+    fn present<'c>(
+        &'c self,
+        holder: &Value,
+        origin: Option<&'c Change>,
+        ending: Ending<'_>,
+    ) -> Presented<'c> {
+        let (value, marked) = (member(holder, self.names.stored), self.change_of(holder));
+        // A refresh pairs the elements of an ordered list by position, so it may give the mark to another one.
+        let withheld = match ending {
+            Ending::Read(_) => origin.or(marked).filter(|change| change.was_withheld()),
+            _ => marked,
+        };
+        if let Some(change) = withheld {
+            return self.withheld(change, value, ending);
+        }
+        // The prior value of a twin has come back into a holder that was to store its secret.
+        if value.is_unknown() && !matches!(ending, Ending::Planned) {
+            return Presented::doubtful();
+        }
+        let may_store = match origin {
+            Some(change) if change.planned.is_some() => !change.will_be_withheld(),
+            Some(change) => !change.was_withheld(),
+            // It may be one that had a twin, and that someone has renamed.
+            None => value.is_null(),
+        };
+        let mut presented = Presented::withheld(Stored::default());
+        if may_store {
+            presented.stored.value.clone_from(value);
+            presented.digest = None;
+        }
+        presented
+    }
+
     /// Whether a later read may show a write-only value in a holder that the state lacks.
     fn may_lack_holder(&self, ending: Ending<'_>) -> bool {
         let stores_value = |change: &Change| {

@@ -6,6 +6,7 @@ use super::{Finder, Kept, Reason, is_another, is_follow_up, is_subset};
 use crate::declaration::{Attribute, Kind, Plan, Presence, Validator};
 
 use crate::value::secrets::may_be_secret;
+use crate::value::withheld::is_unavailable;
 use crate::value::{
     elements, enum_members, is_empty, is_empty_for, is_zero_for, member, pair, pointer, put,
 };
@@ -31,6 +32,9 @@ impl Finder {
                 && !conflicts_with_others(one)
         });
         for attribute in sendable {
+            if is_unavailable(attribute, plan) && !attribute.is_kept_by_mask() {
+                continue;
+            }
             let [prior, stored] = [prior, stored].map(|object| member(object, attribute.name));
             let at = format!("{at}{}", pointer::in_request(attribute));
             let mut planned = member(plan, attribute.name).clone();
@@ -139,6 +143,7 @@ impl Finder {
             && is_sendable(one, self.phase)
             && !conflicts_with_others(one)
             && is_read_anyway(one, stored)
+            && !is_unavailable(one, objects[0])
             && !self.found.iter().any(|kept| kept.pointer == at);
         let has_parts = !one.kind.members().is_empty() || matches!(one.kind, Kind::Map(_));
         if (is_left_open || lacks_mask || is_only_read) && !one.inline && !stored.is_null() {
