@@ -44,7 +44,7 @@ impl Spelling {
         let document = document.to_string();
         for (entry, list, key) in LISTS {
             let exists =
-                drawn["resources"][entry].is_object() && document.contains(&format!("\"{list}\":"));
+                drawn["resources"][entry].is_object() && document.contains(&format!("{list}\":"));
             if !exists || self.lists == Lists::AsDrawn {
                 continue;
             }
