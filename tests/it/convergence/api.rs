@@ -1,9 +1,12 @@
 //! A collection of widgets with a list, whose responses a test can override.
 
-use super::{WIDGET, attach};
+use super::{WIDGET, attach, declare};
 use fake_api::FakeApi;
 use serde_json::{Value as Json, json};
-use std::sync::MutexGuard;
+use std::path::Path;
+use std::sync::{Arc, MutexGuard};
+use tfsdk_rest::observe::{HttpRequest, HttpResponse, Observer};
+use tfsdk_rest::{Client, RestProvider};
 use tfsdk_testing::{Action, Core, Message, Plan};
 
 pub type Response = (u16, Json);
@@ -95,6 +98,41 @@ pub async fn api(
         core: attach(document, mapping, &server.url).await,
         server,
     }
+}
+
+/// Like the live test, gets a warning for every difference, also for the harmless ones.
+#[derive(Debug)]
+struct Inspector;
+
+#[async_trait::async_trait]
+impl Observer for Inspector {
+    fn configured(&self, _: &Arc<Client>) {}
+
+    async fn before(&self, _: &HttpRequest) -> Result<(), String> {
+        Ok(())
+    }
+
+    fn after(&self, _: &HttpRequest, _: Result<&HttpResponse, &str>) {}
+
+    fn inspects_outcomes(&self) -> bool {
+        true
+    }
+}
+
+/// Like [`api`], with the diagnostics that the live test gets.
+pub async fn inspected(
+    document: &Json,
+    mapping: &str,
+    respond: impl Fn(&mut Store, &str, &Json) -> Response + Send + 'static,
+) -> Api {
+    let server = FakeApi::scripted_with(Store::default(), respond);
+    let declared = declare(Path::new(""), document, mapping);
+    let provider = RestProvider::new(&declared).observed_by(Arc::new(Inspector));
+    let mut core = Core::direct(tfsdk::serve::service(provider)).await.unwrap();
+    core.configure(json!({"endpoint": server.url}))
+        .await
+        .unwrap();
+    Api { core, server }
 }
 
 pub fn text_of(messages: &[Message]) -> String {

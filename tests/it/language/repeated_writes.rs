@@ -136,7 +136,7 @@ async fn a_computed_value_that_an_update_clears_is_no_unconfirmed_write() {
     let mut api = serving(&document(calls), &entry, respond).await;
     api.converges(&json!({"name": "one"})).await;
     let warnings = api.apply(&json!({"name": "two"})).await;
-    assert!(warnings.contains("`created_at`"), "{warnings}");
+    assert_eq!(warnings, "");
     let plan = api.plan(&json!({"name": "two"})).await;
     assert!(plan.warnings.is_empty(), "{:?}", plan.warnings);
 }

@@ -4,7 +4,6 @@ use super::*;
 
 #[tokio::test]
 async fn a_value_that_is_stored_as_another_gets_no_line() {
-    let labels = json!({"type": "object", "additionalProperties": of_type("string")});
     let choice = json!({"type": "string", "enum": ["low", "high"]});
     let text = || of_type("string");
     for (schema, sent, stored) in [
@@ -19,12 +18,6 @@ async fn a_value_that_is_stored_as_another_gets_no_line() {
         (text(), json!("http://a/B"), json!("http://a/b")),
         (texts(), json!(["view"]), json!(["view", "admin"])),
         (texts(), json!(["view", "edit"]), json!(["view"])),
-        (labels, json!({"a": "1"}), json!({"a": "1", "admin": "yes"})),
-        (
-            json!({}),
-            json!(r#"{"a":1}"#),
-            json!({"a": 1, "public": true}),
-        ),
         (json!({}), json!(r#"{"a":1}"#), json!({"a": 2})),
     ] {
         let configs = with_it([sent]);
@@ -103,22 +96,6 @@ async fn a_removed_value_that_stays_gets_no_guessed_default() {
         .await;
         assert!(problem.contains("If it is the API's default"), "{problem}");
     }
-}
-
-#[tokio::test]
-async fn a_value_that_someone_else_may_have_set_gets_no_line() {
-    let server = editing(|widget| {
-        if widget["name"] == "b" {
-            widget["it"] = json!("chosen");
-        }
-    });
-    let entry = "attributes: {it: {optional: true, equal: exact}}";
-    no_line_for(
-        (&with("patch", of_type("string")), entry),
-        server,
-        &[named("a"), named("b")],
-    )
-    .await;
 }
 
 /// The server stores `stored` for `main`.

@@ -10,7 +10,7 @@ mod similarities;
 mod values;
 
 use super::{complaints, described, line_with, merged, suggested};
-use crate::convergence::api::{Api, Response, Store, api, document, text_of};
+use crate::convergence::api::{Api, Response, Store, api, document, inspected, text_of};
 use serde_json::{Value as Json, json};
 use tfsdk_testing::Action;
 
@@ -99,6 +99,25 @@ async fn cures_applies(
         part,
     )
     .await
+}
+
+/// [`cures_applies`] for a harmless difference, of which only the live test learns.
+async fn cures_live_test(
+    (document, entry): (&Json, &str),
+    server: impl Server,
+    configs: &[Json],
+    part: &str,
+) {
+    for version in VERSIONS {
+        let before = mapping(version, entry);
+        let mut plain = api(document, &before, server.clone()).await;
+        assert_eq!(apply_all(&mut plain, configs).await, "");
+        let mut live = inspected(document, &before, server.clone()).await;
+        let problem = apply_all(&mut live, configs).await;
+        let after = merged(&before, line_with(&problem, part));
+        let mut live = inspected(document, &after, server.clone()).await;
+        assert_eq!(apply_all(&mut live, configs).await, "", "{after}");
+    }
 }
 
 /// `script` goes wrong, and no line is suggested without a condition.

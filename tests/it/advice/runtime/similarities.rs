@@ -8,7 +8,6 @@ use tfsdk_rest::observe::Codec;
 #[tokio::test]
 async fn the_entry_of_a_similarity_ends_its_warning() {
     let url = json!({"type": "string", "format": "uri"});
-    let labels = json!({"type": "object", "additionalProperties": of_type("string")});
     let rule =
         json!({"type": "object", "required": ["name"], "properties": {"name": of_type("string")}});
     let rules = || json!({"type": "array", "items": rule});
@@ -56,12 +55,6 @@ async fn the_entry_of_a_similarity_ends_its_warning() {
         (texts(), json!(["My Tag"]), json!(["my-tag"]), similar),
         (texts(), json!(["a", "b"]), json!(["b", "a"]), order),
         (
-            labels,
-            json!({"a": "1"}),
-            json!({"a": "1", "b": "2"}),
-            similar,
-        ),
-        (
             rules(),
             json!([named("a")]),
             json!([named("a"), named("b")]),
@@ -84,11 +77,8 @@ async fn the_entry_of_a_similarity_ends_its_warning() {
         let (configs, server) = (with_it([sent.clone()]), storing(stored.clone()));
         for version in VERSIONS {
             let before = mapping(version, "");
-            let problem =
-                apply_all(&mut api(&document, &before, server.clone()).await, &configs).await;
-            // Another order is silent, and only the live test proposes its line.
-            let is_reordered = entry.contains("order") || sent == "[2,1]";
-            assert_eq!(problem.is_empty(), is_reordered, "{sent}: {problem}");
+            let mut live = inspected(&document, &before, server.clone()).await;
+            assert_ne!(apply_all(&mut live, &configs).await, "", "{sent}");
             let resource = declare(Path::new(""), &document, &before).resources[0];
             // The codec takes a JSON attribute as a document.
             let value = match sent.as_str().filter(|_| stored.is_object()) {

@@ -37,7 +37,7 @@ async fn no_line_for_strings<const N: usize>(pairs: [[&str; 2]; N]) {
 async fn masked_value() {
     let subject = (&with("put", of_type("string")), "");
     let configs = with_it([json!("x"), json!("y")]);
-    cures_applies(
+    cures_live_test(
         subject,
         storing(json!("****")),
         &configs,
@@ -329,7 +329,7 @@ fn counting(name: &'static str) -> impl Server {
 async fn computed_changed_by_an_update() {
     let (document, entry) = kept("it");
     let configs = [named("a"), named("b")];
-    cures_applies(
+    cures_live_test(
         (&document, &entry),
         counting("it"),
         &configs,
@@ -341,12 +341,8 @@ async fn computed_changed_by_an_update() {
 #[tokio::test]
 async fn computed_changed_lookalike_is_what_other_resources_refer_to() {
     let (document, entry) = kept("network_id");
-    no_line_for(
-        (&document, &entry),
-        counting("network_id"),
-        &[named("a"), named("b")],
-    )
-    .await;
+    let mut api = inspected(&document, &mapping(4, &entry), counting("network_id")).await;
+    assert_no_line(&apply_all(&mut api, &[named("a"), named("b")]).await);
 }
 
 const LEFT_TO_SERVER: &str = "attributes: {it: {default: server}}";
@@ -357,7 +353,7 @@ async fn follows_argument_that_it_contains() {
         widget["it"] = json!(format!("version{}", widget["name"].as_str().unwrap()))
     });
     let subject = (&with("patch", of_type("string")), LEFT_TO_SERVER);
-    cures_applies(
+    cures_live_test(
         subject,
         server,
         &[named("a"), named("b")],

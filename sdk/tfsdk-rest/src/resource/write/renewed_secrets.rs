@@ -176,7 +176,7 @@ fn report_other_value(
         detail = detail.also_for_maintainer("Also give the attribute `read: never`.");
     }
     if exchange.has(Safeguard::RenewedSecrets) {
-        let otherwise = "Otherwise give the resource `safeguards: {renewed_secrets: false}`.";
+        let otherwise = "Otherwise turn off the safeguard `renewed_secrets`.";
         exchange.report_wrong_result(summary, detail.also_for_maintainer(otherwise), diagnostics);
     } else {
         Warning::Waived.report(summary, detail.to_string(), diagnostics);
