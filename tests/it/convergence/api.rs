@@ -127,7 +127,7 @@ pub async fn inspected(
 ) -> Api {
     let server = FakeApi::scripted_with(Store::default(), respond);
     let declared = declare(Path::new(""), document, mapping);
-    let provider = RestProvider::new(&declared).observed_by(Arc::new(Inspector));
+    let provider = RestProvider::new(declared).observed_by(Arc::new(Inspector));
     let mut core = Core::direct(tfsdk::serve::service(provider)).await.unwrap();
     core.configure(json!({"endpoint": server.url}))
         .await
