@@ -14,6 +14,8 @@ pub struct Core {
     inner: tfsdk_testing::Core,
     /// The names of the arguments that have a twin.
     secrets: BTreeSet<String>,
+    /// Those of them that the server may choose.
+    computed: BTreeSet<String>,
 }
 
 impl Deref for Core {
@@ -33,16 +35,25 @@ impl DerefMut for Core {
 impl Core {
     pub async fn direct(service: impl Provider) -> Result<Self, Failure> {
         let inner = tfsdk_testing::Core::direct(service).await?;
-        let mut secrets = BTreeSet::new();
+        let mut is_computed = BTreeMap::new();
         for schema in inner.schemas().resources.values() {
-            add_secrets_of_block(&schema.block, &mut secrets);
+            add_secrets_of_block(&schema.block, &mut is_computed);
         }
+        let secrets: BTreeSet<String> = is_computed.keys().cloned().collect();
+        let mut computed = secrets.clone();
+        computed.retain(|name| is_computed[name]);
         with_history(|history| history.use_schema(&secrets));
-        Ok(Self { inner, secrets })
+        Ok(Self {
+            inner,
+            secrets,
+            computed,
+        })
     }
 
     pub async fn plan(&mut self, address: &str, config: Json) -> Result<Plan, Failure> {
-        let (config, before) = (self.spelled(config), self.attributes(address));
+        let before = self.attributes(address);
+        with_history(|history| history.note_removal(&before, &config, &self.computed));
+        let config = self.spelled(config);
         let result = self.inner.plan(address, config.clone()).await;
         let mut messages = errors(&result);
         if !before.is_null() {
@@ -114,17 +125,17 @@ fn errors<T>(result: &Result<T, Failure>) -> Vec<Message> {
     }
 }
 
-fn add_secrets_of_block(block: &Block, secrets: &mut BTreeSet<String>) {
+fn add_secrets_of_block(block: &Block, secrets: &mut BTreeMap<String, bool>) {
     add_secrets(&block.attributes, secrets);
     for nested in block.blocks.values() {
         add_secrets_of_block(&nested.block, secrets);
     }
 }
 
-fn add_secrets(attributes: &BTreeMap<String, Attribute>, secrets: &mut BTreeSet<String>) {
+fn add_secrets(attributes: &BTreeMap<String, Attribute>, secrets: &mut BTreeMap<String, bool>) {
     for (name, attribute) in attributes {
         if attributes.contains_key(&format!("{name}_wo")) {
-            secrets.insert(name.clone());
+            secrets.insert(name.clone(), attribute.computed);
         }
         if let Kind::Nested(nested) = &attribute.kind {
             add_secrets(&nested.attributes, secrets);

@@ -8,7 +8,8 @@
 //! | An import cannot see the configuration, so the next plan has the version | That plan may be an update |
 //! | No refresh reads a twin | It ends if a refresh has changed the stored secret |
 //! | A value that a failed update may have changed is sent again | It ends where the stored secret only gets a warning |
-//! | A request repeats only a configured value | It ends at a stop for a twin that is removed, or under `ignore_changes` |
+//! | A request repeats only a configured value | It ends at a stop under `ignore_changes` |
+//! | No state has the last value of a computed secret | It ends if a configuration removes one |
 //! | A twin needs its mapping line | It ends if the next mapping has no twin |
 
 use super::spelling::{self, Lists, Secrets, Spelling, each_object};
@@ -86,14 +87,14 @@ impl History {
         let [old, new] = [before, after].map(|state| values(state, &self.secrets));
         let is_stand_in = |text: &str| text.contains("**") || text.contains("$2");
         let has_new = new.difference(&old).any(|(_, text)| !is_stand_in(text));
-        let mut owners = BTreeSet::new();
-        each_object(&mut after.clone(), "", &mut |owner, _| {
-            owners.insert(owner.to_owned());
-        });
-        let has_lost = old.iter().any(|(owner, _)| {
-            owners.contains(owner) && new.iter().all(|(other, _)| other != owner)
-        });
-        if has_new || has_lost {
+        if has_new || loses_value(before, after, &self.secrets) {
+            self.end_for_twins();
+        }
+    }
+
+    /// `computed` has the names of the secrets that the server may choose.
+    pub fn note_removal(&mut self, state: &Json, config: &Json, computed: &BTreeSet<String>) {
+        if loses_value(state, config, computed) {
             self.end_for_twins();
         }
     }
@@ -191,7 +192,7 @@ impl History {
             let (index, expected) = expected.copied().unzip();
             let found = found.map(|(_, event)| *event);
             if index.unwrap_or(self.events.len()) >= end
-                || found.is_some_and(Event::is_stop_for_unconfigured)
+                || found.is_some_and(Event::is_stop_for_ignored)
             {
                 break;
             }
@@ -226,16 +227,9 @@ impl Event {
         self.step == Step::Apply && self.writes.is_empty() && self.messages.is_empty()
     }
 
-    fn is_stop_for_unconfigured(&self) -> bool {
-        let config = self.config.to_string();
-        let mut quoted = self
-            .messages
-            .iter()
-            .flat_map(|message| message.detail.split('`'));
-        quoted.any(|name| {
-            name.ends_with("_wo_version")
-                && (ignores_changes(&self.config) || !config.contains(name))
-        })
+    fn is_stop_for_ignored(&self) -> bool {
+        let names_version = |message: &Message| message.detail.contains("_wo_version` changes");
+        ignores_changes(&self.config) && self.messages.iter().any(names_version)
     }
 }
 
@@ -273,6 +267,21 @@ fn values(object: &Json, names: &BTreeSet<String>) -> BTreeSet<(String, String)>
         found.extend(set.map(|value| (owner.to_owned(), value.to_string())));
     });
     found
+}
+
+/// Whether an object that is still in `after` has lost an argument with one of these `names`.
+fn loses_value(before: &Json, after: &Json, names: &BTreeSet<String>) -> bool {
+    let mut owners = BTreeSet::new();
+    each_object(&mut after.clone(), "", &mut |owner, _| {
+        owners.insert(owner.to_owned());
+    });
+    names.iter().any(|name| {
+        let name = BTreeSet::from([name.clone()]);
+        let [old, new] = [before, after].map(|object| values(object, &name));
+        let is_lost =
+            |owner: &String| owners.contains(owner) && new.iter().all(|(other, _)| other != owner);
+        old.iter().any(|(owner, _)| is_lost(owner))
+    })
 }
 
 fn sort_objects(json: &mut Json) {

@@ -118,6 +118,9 @@ impl Removed<'_> {
     /// Whether no read can show that the value is cleared. `prior` is unknown if the server may have any value, as
     /// after a failed update (see `Decision::doubt`).
     fn is_unverifiable(&self) -> bool {
-        !self.attribute.returned || self.prior.is_unknown()
+        // The prior value of a twin is unknown too, but unless the server may choose one, any that remains is that.
+        let is_of_twin = *self.prior == Value::unknown_not_null();
+        let shows_in_read = is_of_twin && !self.attribute.may_be_computed();
+        !self.attribute.returned || self.prior.is_unknown() && !shows_in_read
     }
 }
