@@ -257,6 +257,8 @@ pub enum Activity {
     Working,
     /// Work for a task, but an object may stay so for days: `processing`.
     MayBeWorking,
+    /// It is work only by its ending, and may be what the object is for: `milling`.
+    Unclear,
     /// It may wait for a person: `pending`.
     Pending,
     Failed,
@@ -269,6 +271,12 @@ pub enum Activity {
 const LASTING: &str = "running started terminated accepting existing expiring failing listening missing \
     monitoring ongoing operating outstanding over passing receiving recurring serving streaming trialing \
     upcoming working";
+
+/// The last words that are usually work, beside those of [`State::Changing`].
+const USUAL_WORK: &str = "activating applying attaching booting checking compiling connecting converting \
+    deactivating detaching disabling downloading draining enabling encoding enqueued executing finalizing \
+    generating importing indexing issuing loading progress publishing reconciling registering renewing \
+    staging synchronizing syncing transcoding uploading validating verifying";
 
 /// Classifies the status of an object after a write. This is [`of_task`], less the words in which an object may rest.
 #[doc(hidden)]
@@ -313,8 +321,14 @@ pub fn activity(status: &str) -> Activity {
         Activity::Pending
     } else if is_transition(status) || is_transition(last) {
         Activity::Working
-    } else if as_task == Some(Progress::Running) || of_object(status) == State::Changing {
+    } else if is_listed(last, USUAL_WORK)
+        || [status, last.as_str()]
+            .map(of_object)
+            .contains(&State::Changing)
+    {
         Activity::MayBeWorking
+    } else if as_task == Some(Progress::Running) {
+        Activity::Unclear
     } else {
         Activity::Settled
     }
@@ -361,6 +375,7 @@ mod tests {
                 "processing InProgress queued verifying FAILED_WILL_RETRY",
                 Activity::MayBeWorking,
             ),
+            ("milling brewing", Activity::Unclear),
             (
                 "pending pending_verification awaiting-approval new scheduled",
                 Activity::Pending,

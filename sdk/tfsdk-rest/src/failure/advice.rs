@@ -50,9 +50,7 @@ pub(crate) enum Observation {
 pub(crate) enum Trait {
     Masked,
     PaddedDecimal,
-    AbsoluteDnsName,
     ConvertedDuration,
-    ConvertedQuantity,
     /// The number format, as the mapping names it.
     RoundedToFloat(&'static str),
     /// Terraform's spelling and the API's.
@@ -104,17 +102,9 @@ impl Trait {
                 "the API pads the number with zeros",
                 one("equal", "decimal"),
             ),
-            Self::AbsoluteDnsName => (
-                "the API ends the domain name with a dot",
-                one("equal", "dns_name"),
-            ),
             Self::ConvertedDuration => (
                 "the API converts the duration to another unit",
                 one("equal", "duration"),
-            ),
-            Self::ConvertedQuantity => (
-                "the API converts the quantity to another unit",
-                one("equal", "quantity"),
             ),
             Self::RoundedToFloat(format) => (
                 "the API stores the nearest floating-point number",

@@ -16,6 +16,11 @@ fn missing(response: Response) -> impl Server {
     }
 }
 
+/// Whether the widget was created, and is missing now.
+fn is_deleted(store: &Store) -> bool {
+    store.widgets.last_id > 0 && store.widgets.is_empty()
+}
+
 fn plain() -> Json {
     document("put", json!({}))
 }
@@ -118,7 +123,7 @@ async fn empty_when_unlisted_response() {
 #[tokio::test]
 async fn empty_when_unlisted_lookalike_is_still_in_the_list() {
     let server = |store: &mut Store, line: &str, body: &Json| match line {
-        "GET /widgets" if store.widgets.is_empty() => (200, json!([{"id": "w1", "name": "a"}])),
+        "GET /widgets" if is_deleted(store) => (200, json!([{"id": "w1", "name": "a"}])),
         _ => missing((200, Json::Null))(store, line, body),
     };
     no_line((&plain(), ""), server, deleted_outside).await;
@@ -141,7 +146,7 @@ async fn refused_when_missing_only_under_a_condition() {
 #[tokio::test]
 async fn refused_when_missing_lookalike_is_still_in_the_list() {
     let server = |store: &mut Store, line: &str, body: &Json| match line {
-        "GET /widgets" if store.widgets.is_empty() => (200, json!([{"id": "w1", "name": "a"}])),
+        "GET /widgets" if is_deleted(store) => (200, json!([{"id": "w1", "name": "a"}])),
         _ => missing((403, json!({"message": "forbidden"})))(store, line, body),
     };
     let problem = no_line((&plain(), ""), server, deleted_outside).await;
@@ -151,7 +156,7 @@ async fn refused_when_missing_lookalike_is_still_in_the_list() {
 /// The list keeps a missing widget, with `value` in `mark`.
 fn marking(mark: &'static str, value: Json) -> impl Server {
     move |store: &mut Store, line: &str, body: &Json| match line {
-        "GET /widgets" if store.widgets.is_empty() => {
+        "GET /widgets" if is_deleted(store) => {
             (200, json!([{"id": "w1", "name": "a", mark: value}]))
         }
         _ => store.respond(line, body),

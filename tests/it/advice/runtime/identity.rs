@@ -205,7 +205,8 @@ async fn may_have_existed_lookalike_is_created_with_another_value() {
         "POST /widgets" => storing(json!("other"))(store, line, body),
         _ => store.respond(line, body),
     };
-    no_line_for((&plain(), ""), server, &with_it([json!("x")])).await;
+    let mut api = api(&plain(), "", server).await;
+    assert_eq!(apply_all(&mut api, &with_it([json!("x")])).await, "");
 }
 
 /// A create returns the widget that has its name already. The script fails if that request is sent.

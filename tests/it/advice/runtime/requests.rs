@@ -78,6 +78,9 @@ fn one_at_a_time(store: &mut Store, line: &str, body: &Json) -> Response {
     if line == "POST /widgets" && store.count > 0 {
         return (409, json!({"message": "another operation is running"}));
     }
+    if line == "GET /widgets" {
+        return store.respond(line, body);
+    }
     store.count = if line == "POST /widgets" {
         2
     } else {

@@ -18,12 +18,6 @@ async fn the_entry_of_a_similarity_ends_its_warning() {
         (text(), json!("1.50"), json!("1.5"), "equal: decimal"),
         (
             text(),
-            json!("a.example"),
-            json!("a.example."),
-            "equal: dns_name",
-        ),
-        (
-            text(),
             json!("http://a/B"),
             json!("http://a/b"),
             "equal: case_insensitive",
@@ -36,7 +30,6 @@ async fn the_entry_of_a_similarity_ends_its_warning() {
             subset,
         ),
         (text(), json!("1h"), json!("3600"), "equal: duration"),
-        (text(), json!("0.5"), json!("500m"), "equal: quantity"),
         (text(), json!("x"), json!("****"), "sensitive: true"),
         (
             object(),

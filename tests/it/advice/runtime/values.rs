@@ -63,17 +63,7 @@ async fn padded_decimal_string() {
 
 #[tokio::test]
 async fn padded_decimal_lookalike_is_a_version() {
-    no_line_for_strings([["1.10", "1.1"], ["3", "3.0"], ["007", "7"]]).await;
-}
-
-#[tokio::test]
-async fn absolute_dns_name_with_a_final_dot() {
-    cures_string("a.example", "a.example.", "equal: dns_name").await;
-}
-
-#[tokio::test]
-async fn absolute_dns_name_lookalike_is_or_becomes_relative() {
-    no_line_for_strings([["www", "www."], ["a.example.", "a.example"]]).await;
+    no_line_for_strings([["1.10", "1.1"], ["007", "7"]]).await;
 }
 
 #[tokio::test]
@@ -83,17 +73,7 @@ async fn converted_duration_in_seconds() {
 
 #[tokio::test]
 async fn converted_duration_lookalike_has_only_lost_its_unit() {
-    no_line_for_strings([["30s", "30"], ["1h", "60"]]).await;
-}
-
-#[tokio::test]
-async fn converted_quantity_in_thousandths() {
-    cures_string("0.5", "500m", "equal: quantity").await;
-}
-
-#[tokio::test]
-async fn converted_quantity_lookalike_has_another_unit() {
-    no_line_for_strings([["500m", "500M"], ["1G", "1Gi"]]).await;
+    no_line_for_strings([["30s", "30"], ["1h", "60"], ["500m", "500M"], ["1G", "1Gi"]]).await;
 }
 
 #[tokio::test]

@@ -4,7 +4,6 @@
 //! sent              stored                    trait
 //! "60s"             "1m"                      ConvertedDuration
 //! "1.5"             "1.50"                    PaddedDecimal
-//! "example.com"     "example.com."            AbsoluteDnsName
 //! 0.1               0.10000000149011612       RoundedToFloat("float32")
 //! "in_progress"     "IN-PROGRESS"             RespelledMember
 //! true              "yes"                     FlagAsWord
@@ -51,19 +50,11 @@ pub(super) fn other_format(attribute: &Attribute, sent: &Value, stored: &Value) 
         let has_scale = (stored.split_once('.')).is_some_and(|(_, decimals)| decimals.len() > 1);
         return (has_scale && stored.starts_with(sent)).then_some(Trait::PaddedDecimal);
     }
-    if is_equal_as(Form::DnsName) {
-        let (_, top_level_domain) = sent.rsplit_once('.')?;
-        let is_domain = top_level_domain.starts_with(char::is_alphabetic);
-        return (is_domain && stored.ends_with('.')).then_some(Trait::AbsoluteDnsName);
-    }
     // The server has only added or dropped a unit, which is no conversion.
     if amount(sent) == amount(stored) {
         return None;
     }
-    if is_equal_as(Form::Duration) {
-        return Some(Trait::ConvertedDuration);
-    }
-    is_equal_as(Form::Quantity).then_some(Trait::ConvertedQuantity)
+    is_equal_as(Form::Duration).then_some(Trait::ConvertedDuration)
 }
 
 /// The number before the unit.

@@ -64,9 +64,9 @@ pub(super) async fn check_403(
     }
     let Some(read) = parent::gone_parent(resource, exchange, known).await else {
         let denial = denial.and(
-"The object stays in the state, because the credentials may only have lost access to it. If it was deleted, \
+            "The object stays in the state, because the credentials may only have lost access to it. If it was deleted, \
              remove it with `terraform state rm`.",
-);
+        );
         return Err(suggest_gone(declaration, denial));
     };
     exchange.log(&format!(

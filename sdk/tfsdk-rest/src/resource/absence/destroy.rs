@@ -65,7 +65,7 @@ pub(crate) async fn confirm_deleted(
              really gone, remove it with `terraform state rm`.",
         )),
         Listed::Unknown => {
-Box::pin(access::check_list(resource, exchange, known)).await?;
+            Box::pin(access::check_list(resource, exchange, known)).await?;
             proxy::check_web_page(resource, exchange, operation, &missing, diagnostics)?;
             Ok(())
         }

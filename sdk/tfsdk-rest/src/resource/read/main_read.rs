@@ -40,15 +40,11 @@ pub(super) async fn main_read(
         reply => reply.accepted()?,
     };
     let lookup = interpret_success(declaration, exchange, read, &accepted)?;
-    if matches!(&lookup, Lookup::Found(found) if is_no_object(declaration, exchange, known, found))
+    if let Lookup::Found(found) = &lookup
+        && is_no_object(declaration, exchange, known, found)
+        && !may_show_envelope(exchange, &accepted)
     {
-        let failure = Failure::new(format!("{} returned {}, but none of the object's values.", accepted.call, accepted.response.status_text()))
-.advise(
-"Check the provider's `endpoint` and any proxy in front of the API, and try again. If the object was \
- deleted outside Terraform, remove it with `terraform state rm`.",
-)
-.for_maintainer("if the API responds so for a missing object, add the status and the body to the resource's `gone`.");
-        return Err(failure.transient());
+        return Err(without_values(&accepted));
     }
     if !matches!(lookup, Lookup::NotFound(_)) {
         return Ok(lookup);
@@ -58,6 +54,25 @@ pub(super) async fn main_read(
     Ok(Lookup::NotFound(Some(
         exchange.not_found(&request, &accepted.response),
     )))
+}
+
+/// Whether the object of a create may be in an envelope that the mapping lacks. The comparison with the plan names that.
+fn may_show_envelope(exchange: &Exchange<'_>, accepted: &Accepted) -> bool {
+    let body = response::parse_quietly(&accepted.response.body).unwrap_or_default();
+    let mut members = body.as_object().into_iter().flatten();
+    exchange.prior.is_null() && members.any(|(_, value)| value.as_object().is_some())
+}
+
+fn without_values(accepted: &Accepted) -> Failure {
+    let (call, status) = (&accepted.call, accepted.response.status_text());
+    let advice = "Check the provider's `endpoint` and any proxy in front of the API, and try again. If the object was \
+        deleted outside Terraform, remove it with `terraform state rm`.";
+    let fix = "if the API responds so for a missing object, add the status and the body to the resource's `gone`.";
+    let cause = format!("{call} returned {status}, but none of the object's values.");
+    Failure::new(cause)
+        .advise(advice)
+        .for_maintainer(fix)
+        .transient()
 }
 
 fn interpret_success(

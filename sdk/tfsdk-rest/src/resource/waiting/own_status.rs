@@ -5,6 +5,7 @@
 //! | --- | --- | --- |
 //! | `provisioning` | Wait | Wait |
 //! | `processing` | Wait after a 202, and otherwise briefly | Wait briefly |
+//! | `brewing` | Wait after a 202 | Wait briefly |
 //! | `pending` | Wait briefly after a 202 | Wait briefly |
 //! | `failed` | Error | Error |
 //! | `canceled` | Error after a create | Done |
@@ -167,7 +168,9 @@ impl Judge<'_> {
                 Judgement::Failed(status)
             }
             Activity::Working => Judgement::Wait(status),
-            Activity::MayBeWorking if self.is_deferred => Judgement::Wait(status),
+            Activity::MayBeWorking | Activity::Unclear if self.is_deferred => {
+                Judgement::Wait(status)
+            }
             Activity::MayBeWorking if !status.is_argument => Judgement::WaitBriefly(status),
             Activity::Pending if self.is_deferred => Judgement::WaitBriefly(status),
             _ => Judgement::Done,
@@ -227,7 +230,7 @@ pub(super) fn change_by_delete(
         return match status.activity {
             Activity::Failed => Deletion::Failed(status.value),
             Activity::Working => Deletion::Running(status.value),
-            Activity::MayBeWorking | Activity::Pending => Deletion::Changing,
+            Activity::MayBeWorking | Activity::Unclear | Activity::Pending => Deletion::Changing,
             Activity::Ended | Activity::Settled => Deletion::Changed,
         };
     }

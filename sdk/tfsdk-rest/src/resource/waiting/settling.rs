@@ -200,7 +200,7 @@ pub(crate) fn has_become_pending(
         let statuses = own_status::own_statuses(declaration, object);
         statuses
             .iter()
-            .any(|status| status.activity == Activity::Pending)
+            .any(|status| matches!(status.activity, Activity::Pending | Activity::Unclear))
     };
     applies(declaration, exchange) && is_pending(object) && !is_pending(exchange.prior)
 }
