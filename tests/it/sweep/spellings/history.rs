@@ -1,10 +1,11 @@
 //! What one run of a draw has done, and where it differs from a run in another spelling.
 //!
-//! The manual states these differences. A twin's history is compared up to the first one that applies.
+//! The manual states these differences. A history is compared up to the first one that applies.
 //!
 //! | Stated difference | In the comparison |
 //! | --- | --- |
-//! | A map's order has no meaning | Arrays of objects are sorted |
+//! | A map's order has no meaning | Arrays of objects, and the writes of a step, are sorted |
+//! | A map keeps an order that a read has given it | It then ends at an apply that fails, perhaps at another element |
 //! | An import cannot see the configuration, so the next plan has the version | That plan may be an update |
 //! | No refresh reads a twin | It ends if a refresh has changed the stored secret |
 //! | A value that a failed update may have changed is sent again | It ends where the stored secret only gets a warning |
@@ -51,6 +52,9 @@ pub struct History {
     events: Vec<Event>,
     /// How many events a run with twins must share.
     shared_with_twins: usize,
+    /// The same for a run with maps.
+    shared_with_maps: usize,
+    was_unsorted: bool,
     is_imported: bool,
 }
 
@@ -64,6 +68,8 @@ impl History {
             secrets: BTreeSet::new(),
             events: Vec::new(),
             shared_with_twins: usize::MAX,
+            shared_with_maps: usize::MAX,
+            was_unsorted: false,
             is_imported: false,
         }
     }
@@ -84,6 +90,7 @@ impl History {
     }
 
     pub fn note_refresh(&mut self, before: &Json, after: &Json) {
+        self.was_unsorted |= !spelling::is_sorted(after);
         let [old, new] = [before, after].map(|state| values(state, &self.secrets));
         let is_stand_in = |text: &str| text.contains("**") || text.contains("$2");
         let has_new = new.difference(&old).any(|(_, text)| !is_stand_in(text));
@@ -113,8 +120,14 @@ impl History {
     ) {
         let requests = std::mem::take(&mut *self.requests.lock().unwrap());
         let writes = requests.iter().filter(|request| request.method() != "GET");
-        let writes = writes.map(|request| self.describe(request)).collect();
+        let mut writes: Vec<_> = writes.map(|request| self.describe(request)).collect();
+        if self.spelling.lists != Lists::AsDrawn {
+            writes.sort();
+        }
         let is_applied = step == Step::Apply && messages.iter().all(|message| !message.is_error);
+        if step == Step::Apply && !is_applied && self.was_unsorted {
+            self.shared_with_maps = self.shared_with_maps.min(self.events.len());
+        }
         let twins = secrets.iter().map(|name| format!("{name}_wo")).collect();
         let was_applied = self
             .events
@@ -175,12 +188,13 @@ impl History {
 
     /// `self` is in the usual spelling.
     pub fn first_difference(&self, other: &Self) -> Option<String> {
-        let has_twins = other.spelling.secrets != Secrets::Stored;
-        let end = if has_twins {
-            self.shared_with_twins
-        } else {
-            usize::MAX
-        };
+        let mut end = usize::MAX;
+        if other.spelling.secrets != Secrets::Stored {
+            end = self.shared_with_twins;
+        }
+        if other.spelling.lists == Lists::Maps {
+            end = end.min(self.shared_with_maps);
+        }
         let [expected, found] = [self, other].map(|history| {
             let events = history.events.iter().enumerate();
             events

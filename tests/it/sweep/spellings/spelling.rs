@@ -91,6 +91,16 @@ pub fn has_list(config: &Json) -> bool {
     LISTS.iter().any(|(_, list, _)| config[list].is_array())
 }
 
+/// Whether the lists of `state` are in the order of their keys.
+pub fn is_sorted(state: &Json) -> bool {
+    LISTS.iter().all(|(_, list, key)| {
+        let elements = state[*list].as_array().into_iter().flatten();
+        elements
+            .map(|element| element[*key].to_string())
+            .is_sorted()
+    })
+}
+
 /// Visits the objects in `json`, each with its name, or else with the key under which it is.
 pub fn each_object(
     json: &mut Json,
