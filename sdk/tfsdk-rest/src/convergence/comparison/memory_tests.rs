@@ -1,6 +1,7 @@
 //! Tests of what a write learns and a read then accepts.
 
 use super::*;
+use crate::convergence::findings::Significance;
 use crate::declaration::{Kind, list, object_of, set, string};
 use crate::random;
 use proptest::prelude::*;
@@ -120,7 +121,9 @@ proptest! {
         prop_assert_eq!(&written.value, &config);
         // Reads show the elements that the server has added, until a write has tried to remove them.
         let has_additions = attributes.iter().any(|attribute| written.learned.has_additions(attribute));
-        let is_similar = written.similar.iter().any(|one| one.resemblance == crate::value::Resemblance::Similar);
+        let is_similar = written.similar.iter().any(|difference| {
+            matches!(difference.significance, Significance::Contradiction | Significance::Unsendable)
+        });
         if written.differences.is_empty() && !has_additions && !is_similar {
             let read = compare_read(attributes, &written.learned, &config, &stored);
             prop_assert_eq!(&read, &config, "with {:?}", written.learned.encode().map(|json| json.to_string()));
