@@ -120,7 +120,9 @@ fn the_sheet_says_that_a_removed_secret_is_cleared() {
         sheet("sensitive: true")
             .contains("unsetting it clears it, and one that was never set stays")
     );
-    assert!(sheet("sensitive: true, clear: omit").contains("unsetting it keeps the current value"));
+    assert!(
+        sheet("sensitive: true, default: server").contains("unsetting it keeps the current value")
+    );
 }
 
 #[test]

@@ -26,11 +26,12 @@ pub enum Excuse {
 }
 
 impl Excuse {
-    /// Whether the write may erase a secret. The provider may then stop, and must lose nothing.
+    /// Whether the write may erase a secret, or cannot remove one. The provider may then stop, and must lose nothing.
     pub fn is_for_stop(self) -> bool {
         matches!(
             self,
-            Self::UnreadAfterImport
+            Self::FollowUpValueRemoved
+                | Self::UnreadAfterImport
                 | Self::UnchangedVersion
                 | Self::WriteOnlyRemoved
                 | Self::HiddenValuesOfOthers

@@ -144,7 +144,8 @@ impl Run<'_> {
         match result {
             Err(Failure::Errors(errors)) if was_refused => self.messages.extend(errors),
             // The next apply stops too, and is judged.
-            Err(Failure::Errors(_)) if stops.contains(&Stop::Secret) => {}
+            Err(Failure::Errors(_))
+                if stops.contains(&Stop::Secret) || stops.contains(&Stop::Unsendable) => {}
             other => other?,
         }
         // A warning of the refusal is no excuse for the next apply.
@@ -196,10 +197,14 @@ impl Run<'_> {
         let (stops, excuses): (Vec<_>, Vec<_>) = excuses(draw, transition)
             .into_iter()
             .partition(|one| one.0.is_for_stop());
-        self.has_stopped = self.stops.take().contains(&Stop::Secret);
+        let kinds = self.stops.take();
+        self.has_stopped = kinds.contains(&Stop::Secret) || kinds.contains(&Stop::Unsendable);
         self.tally.count(self.has_stopped);
         if self.has_stopped {
-            require(!stops.is_empty(), Kind::NeedlessStop, || warnings.clone())?;
+            let is_justified = stops.iter().any(|(excuse, _)| {
+                (*excuse == Excuse::FollowUpValueRemoved) == kinds.contains(&Stop::Unsendable)
+            });
+            require(is_justified, Kind::NeedlessStop, || warnings.clone())?;
             self.excuses.extend(stops.iter().map(|one| one.0));
         } else {
             result?;

@@ -36,6 +36,9 @@ pub struct Handling {
     /// The mapping sets `read: never`, so no update sends back what a response has for it.
     #[serde(skip_serializing_if = "is_false")]
     pub never_read: bool,
+    /// The mapping says that this secret stays when users remove it, as by `default: server`.
+    #[serde(skip_serializing_if = "is_false")]
+    pub stays_when_removed: bool,
     #[serde(skip_serializing_if = "is_default")]
     pub strictness: Strictness,
     #[serde(skip_serializing_if = "Option::is_none")]

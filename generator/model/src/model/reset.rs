@@ -39,6 +39,7 @@ impl Attribute {
             && self.effective_reset().is_none()
             && self.clear != Clear::Omit
             && !self.replaces
+            && !self.handling.stays_when_removed
     }
 
     /// Whether removing it from the configuration is a change even if it is computed.

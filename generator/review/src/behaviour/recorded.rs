@@ -58,8 +58,8 @@ pub fn take_of_attribute(attribute: &mut Attribute) -> Recorded {
     handling.reset_by_follow_up = false;
     // `unusual_guesses` has these for the whole resource.
     (handling.lock_version, handling.may_default_to_true) = (false, false);
-    // It only withholds a value that the provider would otherwise send back as it was read.
-    handling.never_read = false;
+    // Up to 0.2.0 every attribute behaved as these say, so its records have neither.
+    (handling.never_read, handling.stays_when_removed) = (false, false);
     let flags = [
         ("identity.key", take(&mut handling.identifies)),
         ("returned.maybe", take(&mut handling.maybe_returned)),

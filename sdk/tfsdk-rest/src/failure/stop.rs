@@ -16,4 +16,6 @@ pub enum Stop {
     ExistingElement,
     /// It removes an element, and the API does not show an earlier addition or update as planned.
     UnconfirmedElement,
+    /// No request can carry the change of a value that no read shows.
+    Unsendable,
 }

@@ -43,7 +43,14 @@ impl Probe<'_> {
             }
             is_sent
         });
-        found.dropped.retain(|secret| !self.has(payload, secret));
+        // A body that starts from the read is the same without a secret that the object has already.
+        found.dropped.retain(|secret| {
+            let is_same_with_another = || {
+                self.replacing(secret, another_secret)
+                    .is_ok_and(|other| other == *payload)
+            };
+            !self.has(payload, secret) && is_same_with_another()
+        });
 
         let unchanged = addresses(decision.unchanged_secrets());
         if unchanged.is_empty() {

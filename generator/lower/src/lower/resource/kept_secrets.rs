@@ -1,4 +1,5 @@
-//! Drafts `kept_by: omission` where the document says that an update keeps a value which it omits.
+//! Decides which secrets an update leaves on the server: a removed one if the mapping leaves it to the server, and an
+//! omitted one (`kept_by: omission`) if the document says so.
 //!
 //! ```text
 //! password: {description: Omit it to keep the current password.}
@@ -9,11 +10,13 @@ use crate::fit::body::{Body, is_sent, request_pointer};
 use crate::infer::{self, prose};
 use crate::lexicon;
 use crate::lower::context::Context;
+use crate::mapping::keys::SettingsKey;
 use crate::model::{Attribute, AttributeMap, KeptBy, Resource, Returned};
 use crate::openapi::Api;
 
 /// Runs on the final attributes. The mapping's own `kept_by` stays.
 pub fn decide(context: Context<'_>, resource: &mut Resource) {
+    keep_removed(&mut resource.attributes);
     let Some(update) = &resource.operations.update else {
         return;
     };
@@ -21,6 +24,26 @@ pub fn decide(context: Context<'_>, resource: &mut Resource) {
     let request = Body::request(api, operation, &update.wraps);
     let description = operation.map_or("", |operation| &*operation.description);
     mark(api, &mut resource.attributes, &request, description);
+}
+
+fn keep_removed(attributes: &mut AttributeMap) {
+    for attribute in attributes.values_mut() {
+        if is_left_to_server(attribute) {
+            attribute.handling.stays_when_removed = true;
+        }
+        // Checked first, because changing a shared nested object copies it.
+        if attribute.kind.contains(is_left_to_server)
+            && let Some(members) = attribute.kind.object_mut()
+        {
+            keep_removed(members);
+        }
+    }
+}
+
+/// Whether it is a secret with `default: server`, or with `computed` and `optional`.
+fn is_left_to_server(attribute: &Attribute) -> bool {
+    attribute.is_cleared_secret()
+        && attribute.has_any_mapped(&[&SettingsKey::Default, &SettingsKey::Computed])
 }
 
 /// `request` is the object of `attributes` in the update, and `of_update` the description of that operation.

@@ -64,7 +64,7 @@ pub(super) async fn reset(
     // If the update needs `If-Match`, this gets an ETag for it.
     etag::renew_etag(resource, exchange, prior, content).await?;
     let decision = &decide_reset(declaration, content, values);
-    write::check::check_updatable(resource, decision)?;
+    write::check::check_updatable_at_all(resource, decision)?;
 
     // The update has a main request, follow-ups, or both. It has neither if no value changes.
     let requests = decide::update_requests(resource, decision);

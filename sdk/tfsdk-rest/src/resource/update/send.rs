@@ -49,7 +49,8 @@ pub(super) async fn send_requests(
     let (resource, exchange) = (update.resource, update.exchange);
     let decision = update.decision;
     let declaration = resource.declaration;
-    check::check_updatable(resource, decision)?;
+    check::check_updatable_at_all(resource, decision)?;
+    check::check_sendable(resource, decision)?;
     check::check_imported_secrets(resource, update.content)?;
     let requests = decide::update_requests(resource, decision);
     let due = &requests.follow_ups;

@@ -22,6 +22,7 @@ use api::WidgetApi;
 use draws::draw_for;
 use fake_api::FakeApi;
 use serde_json::{Value as Json, json};
+use tfsdk_rest::observe::Stop;
 
 const WIDGET: &str = "acme_widget.w";
 
@@ -185,7 +186,9 @@ impl Widget<'_> {
             .fields
             .iter()
             .filter(|one| one.is_hidden() || one.is_secret());
-        outcome.has_stopped_for_secret() && hidden.any(|one| self.is_named(outcome, one))
+        let has_stopped =
+            outcome.has_stopped_for_secret() || outcome.stops.contains(&Stop::Unsendable);
+        has_stopped && hidden.any(|one| self.is_named(outcome, one))
     }
 
     fn require_note(&self, stored: &Json, block: &Json) -> Result<(), Fault> {

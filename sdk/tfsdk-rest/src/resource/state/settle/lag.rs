@@ -8,11 +8,11 @@
 //!
 //! A third value, such as `size` 3, shows that the server has processed the write, so it is not waited for.
 
-use super::observe::observe;
+use super::observe::{keep_unremoved_secrets, observe};
 use super::refresh::refreshed;
 use super::{Observed, Written};
+use crate::convergence::Difference;
 use crate::convergence::findings::Mismatch;
-use crate::convergence::{Difference, keep_secrets};
 use crate::exchange::check_types;
 use crate::resource::read;
 use crate::resource::state::differences::{self, Outcome};
@@ -43,7 +43,7 @@ pub(super) async fn read_again(written: Written<'_>, earlier: &Observed) -> Opti
     let read = read::fetch(declaration, exchange, written.known).await;
     let mut found = read.ok().flatten()?;
     check_types(exchange, &found).ok()?;
-    keep_secrets(declaration.attributes, &earlier.stored, &mut found.value);
+    keep_unremoved_secrets(written, &earlier.stored, &mut found.value);
     Some(observe(written, found.value))
 }
 

@@ -42,9 +42,7 @@ pub(super) fn observe(written: Written<'_>, mut stored: Value) -> Observed {
     // a list element or an object that the plan removes must not come back.
     for earlier in [written.known, prior] {
         let earlier = members::list::without_removed_members(declaration, plan, earlier);
-        let earlier =
-            removal::without_removed(attributes, &resource.memory(), [prior, plan], &earlier);
-        keep_secrets(attributes, &earlier, &mut stored);
+        keep_unremoved_secrets(written, &earlier, &mut stored);
     }
     // In a collection that is shared with others, only the planned and the prior elements are Terraform's. A prior one
     // that the server has kept is a failed removal.
@@ -101,4 +99,18 @@ async fn shuffles(written: Written<'_>, observed: &Observed) -> bool {
         stored,
     );
     search.await
+}
+
+/// Gives `stored` the generated secrets that only an `earlier` state or response has, unless the plan removes them.
+pub(super) fn keep_unremoved_secrets(written: Written<'_>, earlier: &Value, stored: &mut Value) {
+    let (attributes, memory) = (
+        written.resource.declaration.attributes,
+        written.resource.memory(),
+    );
+    let sides = [written.content.prior, written.content.plan];
+    keep_secrets(
+        attributes,
+        &removal::without_removed(attributes, &memory, sides, earlier),
+        stored,
+    );
 }

@@ -7,10 +7,10 @@
 //! PATCH /drinks/7   {"size": 2}                   the repair
 //! ```
 
-use super::observe::observe_in_any_order;
+use super::observe::{keep_unremoved_secrets, observe_in_any_order};
 use super::{Observed, Written};
 use crate::convergence::findings::Significance;
-use crate::convergence::keep_secrets;
+
 use crate::declaration::{Operation, Resource, When};
 use crate::failure::Failure;
 use crate::resource::ownership::shared_collections;
@@ -106,7 +106,7 @@ impl Repairs {
                     return;
                 }
             };
-            keep_secrets(declaration.attributes, &observed.stored, &mut stored);
+            keep_unremoved_secrets(written, &observed.stored, &mut stored);
             *observed = observe_in_any_order(written, stored).await;
             self.proves_resets |= repair.proves_resets();
             if !repair.may_need_nulls {

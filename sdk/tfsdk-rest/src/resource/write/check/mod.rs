@@ -26,7 +26,9 @@ pub(crate) use lost_secrets::{
 pub(crate) use overwrites::{changed_outside, check_added_values, check_changes_of_others};
 pub(crate) use planned_secrets::check_planned_secrets;
 pub(crate) use required_members::check_required_members;
-pub(crate) use uncarried::{can_update, check_carried, check_updatable, warn_of_fixed};
+pub(crate) use uncarried::{
+    can_update, check_carried, check_sendable, check_updatable_at_all, warn_of_fixed,
+};
 
 use super::{FollowUp, Write, follow_ups, in_body};
 use crate::convergence::expect_new_secrets;

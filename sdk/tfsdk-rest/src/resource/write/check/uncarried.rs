@@ -3,7 +3,7 @@
 //! | When | Looks at | Example | Result |
 //! | --- | --- | --- | --- |
 //! | In the plan | The declared operations | No update has `region` | A warning, since an error would prevent `-replace` |
-//! | Before an update | The same, if no read would show it, or the resource has no update at all | No update has `password` | An error |
+//! | Before an update | Its requests, if no read would show the value, or the resource has no update at all | None has `password` | An error |
 //! | After a write | The ledger | An expression has dropped `password` | An error, and the state keeps the prior value |
 //!
 //! After a write, `state::settle` checks the values that reads show. So only the unreadable ones are checked here.
@@ -15,7 +15,8 @@ use super::exempt::{changes_only_state, describes_create, is_for_the_api};
 use crate::declaration::{Attribute, Kind, Method, Operation, When};
 use crate::exchange::Exchange;
 use crate::exchange::ledger::Ledger;
-use crate::failure::{Failure, Warning};
+use crate::failure::{Failure, Stop, Warning};
+use crate::resource::update::decide;
 use crate::resource::write::follow_ups::follow_ups;
 use crate::resource::write::{self, DESCEND, SKIP_MEMBERS, is_unreadable};
 use crate::resource::{RestResource, switches};
@@ -43,29 +44,53 @@ pub(super) fn warn_of_fixed_changes(
     }
 }
 
-/// Fails before any request if no operation can send a change. If the resource has an update, that is tried for a
-/// readable value, since the server may derive it from another.
-pub(crate) fn check_updatable(resource: &RestResource, decision: &Decision) -> Result<(), Failure> {
-    let has_update = resource.declaration.binding.update.is_some();
-    let is_tolerated = |chain: &[&Attribute]| {
-        can_update(resource, chain)
-            || has_update && !is_unreadable(chain)
-            || describes_create(resource, chain)
-    };
+/// Fails before any request if a readable value changes, and the resource has no update.
+pub(crate) fn check_updatable_at_all(
+    resource: &RestResource,
+    decision: &Decision,
+) -> Result<(), Failure> {
+    if resource.declaration.binding.update.is_some() {
+        return Ok(());
+    }
+    let is_tolerated = |chain: &[&Attribute]| is_unreadable(chain) || can_update(resource, chain);
     let fixed = uncarried_changes(resource, decision, is_tolerated);
     if fixed.is_empty() {
         return Ok(());
     }
-    let names = names_of(&fixed);
-    let cause = if has_update {
-        "No update of this object can send the value"
-    } else {
-        "The API cannot update objects of this resource type"
-    };
     Err(Failure::new(format!(
-        "{cause}, so `{names}` cannot be changed in place. Restore the value, add it to `ignore_changes`, or replace \
-         the object with `terraform apply -replace`."
+        "The API cannot update objects of this resource type, so `{}` cannot be changed in place. \
+         Replace the object with `terraform apply -replace`.",
+        names_of(&fixed)
     )))
+}
+
+/// Fails before any request of an update if none of them has the change of an unreadable value. That of a readable one
+/// is tried, since the server may derive it from another.
+pub(crate) fn check_sendable(resource: &RestResource, decision: &Decision) -> Result<(), Failure> {
+    let due = decide::update_requests(resource, decision);
+    let is_tolerated = |chain: &[&Attribute]| {
+        let takes = |operation| write::takes(resource.declaration, operation, chain, Phase::Update);
+        !is_unreadable(chain)
+            || due.operations().any(takes)
+            || switches::belongs_to_switch(resource, chain, Phase::Update)
+            || describes_create(resource, chain)
+    };
+    let unsendable = uncarried_changes(resource, decision, is_tolerated);
+    let Some(first) = unsendable.first() else {
+        return Ok(());
+    };
+    let names = names_of(&unsendable);
+    let is_removal =
+        can_update(resource, first) && member(decision.wanted(), first[0].name).is_null();
+    let failure = if is_removal {
+        Failure::new(format!("`{names}` cannot be removed, because no request can clear it. Nothing was changed."))
+            .or_advise("Restore the value, or add it to `ignore_changes` to leave it on the server.")
+            .for_maintainer("if the API clears it for null or an empty value, state that with `clear` in the mapping.")
+    } else {
+        Failure::new(format!("`{names}` cannot be updated, because no request can send it. Nothing was changed."))
+            .or_advise("Restore the value, add it to `ignore_changes`, or replace the object with `terraform apply -replace`.")
+    };
+    Err(failure.stopping(Stop::Unsendable))
 }
 
 /// After a write, fails for each unreadable change that no accepted request has carried, and gives the state of an update
@@ -77,26 +102,19 @@ pub(crate) fn check_carried(
     updated_state: Option<&mut Value>,
 ) -> Result<(), Failure> {
     let unsent = unsent_changes(resource, exchange, decision);
-    let Some(first) = unsent.first() else {
+    if unsent.is_empty() {
         return check_current_secrets(exchange);
-    };
+    }
     if let Some(state) = updated_state {
         restore_prior(resource, &unsent, decision.content().prior, state);
     }
-    let names = names_of(&unsent);
-    let is_removed = member(decision.wanted(), first[0].name).is_null();
-    Err(if is_removed {
-        Failure::new(format!(
-            "`{names}` was not removed from the API, because no request can clear it. The state keeps it."
-        ))
-        .or_advise("Restore the value, or remove it outside Terraform and add it to `ignore_changes`.")
-        .for_maintainer("if the API clears it for null or an empty value, state that with `clear` in the mapping.")
-    } else {
-        Failure::new(format!(
-            "`{names}` was not sent to the API: no request had it, and no read shows it."
-        ))
-        .or_advise("Set it outside Terraform and add it to `ignore_changes`, or report this to the provider's maintainer.")
-    })
+    let failure = Failure::new(format!(
+        "The change of `{}` was not sent to the API: no request had it, and no read shows it.",
+        names_of(&unsent)
+    ));
+    Err(failure.or_advise(
+        "Make it outside Terraform and add the argument to `ignore_changes`, or report this to the provider's maintainer.",
+    ))
 }
 
 fn restore_prior(resource: &RestResource, unsent: &[Chain], prior: &Value, state: &mut Value) {

@@ -39,6 +39,8 @@ pub fn with_mapped_settings(
     retained.conversions.clone_from(&inferred.conversions);
     retained.handling.kept_by = inferred.handling.kept_by;
     retained.handling.never_read = inferred.handling.never_read;
+    // It is decided again after the lock.
+    retained.handling.stays_when_removed = false;
     retained.deprecated.clone_from(&inferred.deprecated);
     Some(retained)
 }
