@@ -125,12 +125,6 @@ pub const KNOWN_DRAWS: &[KnownDraw] = &[
     },
     KnownDraw {
         subject: "whole",
-        seed: 731_905_786,
-        kind: Kind::RemovedValueStays,
-        reason: "no request can clear a password that only a follow-up request sets, and the apply warns of that",
-    },
-    KnownDraw {
-        subject: "whole",
         seed: 9_001_323,
         kind: Kind::Error,
         reason: "an element's update stops for a readable secret that someone has set since the plan, and that it could keep",

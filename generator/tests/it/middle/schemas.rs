@@ -297,7 +297,7 @@ fn an_answer_of_another_type_is_not_read() {
     ) + answer;
     let provider = model(&document);
     let members = &attributes(&provider)["members"];
-    assert_eq!(members.kind, Kind::Set(Box::new(Kind::String)));
+    assert_eq!(members.kind, Kind::List(Box::new(Kind::String)));
     assert_eq!(
         (members.returned, members.sent),
         (Returned::Never, Sent::Always)

@@ -10,7 +10,6 @@
 use super::observe::{keep_unremoved_secrets, observe_in_any_order};
 use super::{Observed, Written};
 use crate::convergence::findings::Significance;
-
 use crate::declaration::{Operation, Resource, When};
 use crate::failure::Failure;
 use crate::resource::ownership::shared_collections;
