@@ -326,7 +326,7 @@ mod tests {
             let program = crate::Program::compile(source).unwrap();
             isolated(0, move || {
                 ITEMS_LEFT.set(1000);
-                program.evaluate("1", &["1"; 3].map(str::to_owned)).is_ok()
+                program.evaluate("1", vec![Val::Null; 3]).is_ok()
             })
         };
         assert_eq!(outcome("first(reduce range(999) as $n (0; $n))"), Ok(true));
