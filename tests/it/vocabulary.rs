@@ -15,8 +15,8 @@ const UNUSED: &[(&str, &str)] = &[
     ("then::member_edit", "see `api_quirks::several_requests`"),
     ("Attribute::accepts_similar", "see `convergence::verdicts`"),
     (
-        "Attribute::cleared_when_removed",
-        "see `convergence::written`",
+        "Attribute::may_default_to_true",
+        "see `convergence::imports`",
     ),
     ("Attribute::lock_version", "see `convergence::written`"),
     ("Attribute::never_read", "see `convergence::written`"),

@@ -95,7 +95,7 @@ async fn a_secret_that_an_expression_drops_does_not_count_as_sent() {
     let config = json!({"name": "b", "token": "new"});
     let error = api.fails(&config).await;
     assert!(error.contains("`token` was not sent"), "{error}");
-    assert_eq!(api.core.state(WIDGET).unwrap().get("/token"), "old");
+    api.plan(&config).await.expect(Action::Update);
 }
 
 #[tokio::test]

@@ -49,9 +49,9 @@ fn type_check(repository: &Repository, code: i32) -> String {
     )
 }
 
-const HOOK: &str = "use tfsdk_rest::hooks::{Maybe, Outcome, Planning, Set};
+const HOOK: &str = "use tfsdk_rest::hooks::{Maybe, Outcome, Planning};
 pub fn plan(planning: &mut Planning<'_>) -> Outcome {
-    let _: Maybe<Set<String>> = planning.plan().get(crate::keys::variable::TAGS);
+    let _: Maybe<Vec<String>> = planning.plan().get(crate::keys::variable::TAGS);
     Ok(())
 }
 ";

@@ -88,7 +88,7 @@ pub(super) async fn complete_created(
     }
     let diagnostics = &mut response.diagnostics;
     erased::report_erased(resource, exchange, &object.state, decision, diagnostics).await;
-    write::check::check_carried(resource, exchange, decision, None)?;
+    write::check::check_carried(resource, exchange, decision, None, diagnostics)?;
     waiting::saved::check_unfollowed_task(resource, decision, &mut Value::Null)
 }
 

@@ -56,7 +56,13 @@ pub(super) async fn verify(
         resource.private.get().memory = prior_memory;
         return Err(failure);
     }
-    check::check_carried(resource, exchange, decision, Some(&mut response.state))?;
+    check::check_carried(
+        resource,
+        exchange,
+        decision,
+        Some(&mut response.state),
+        &mut response.diagnostics,
+    )?;
     // Fails if the wait after a repair has failed.
     exchange.ledger().check_waits()?;
     renewed_secrets::check_not_renewed(resource.declaration, &problems.renewed_secrets)

@@ -100,21 +100,27 @@ pub(crate) fn check_carried(
     exchange: &Exchange<'_>,
     decision: &Decision,
     updated_state: Option<&mut Value>,
+    diagnostics: &mut Diagnostics,
 ) -> Result<(), Failure> {
     let unsent = unsent_changes(resource, exchange, decision);
     if unsent.is_empty() {
         return check_current_secrets(exchange);
     }
-    if let Some(state) = updated_state {
-        restore_prior(resource, &unsent, decision.content().prior, state);
-    }
     let failure = Failure::new(format!(
         "The change of `{}` was not sent to the API: no request had it, and no read shows it.",
         names_of(&unsent)
-    ));
-    Err(failure.or_advise(
-        "Make it outside Terraform and add the argument to `ignore_changes`, or report this to the provider's maintainer.",
     ))
+    .or_advise(
+        "Make it outside Terraform and add the argument to `ignore_changes`, or report this to the provider's maintainer.",
+    );
+    if exchange.client.is_inspected() {
+        exchange.report_wrong_result("A value was not sent to the API", failure, diagnostics);
+        return Ok(());
+    }
+    if let Some(state) = updated_state {
+        restore_prior(resource, &unsent, decision.content().prior, state);
+    }
+    Err(failure)
 }
 
 fn restore_prior(resource: &RestResource, unsent: &[Chain], prior: &Value, state: &mut Value) {
