@@ -56,11 +56,12 @@ pub(super) async fn main_read(
     )))
 }
 
-/// Whether the object of a create may be in an envelope that the mapping lacks. The comparison with the plan names that.
+/// Whether the object may be in an envelope that the mapping lacks. A create and the live test name that by its values.
 fn may_show_envelope(exchange: &Exchange<'_>, accepted: &Accepted) -> bool {
     let body = response::parse_quietly(&accepted.response.body).unwrap_or_default();
     let mut members = body.as_object().into_iter().flatten();
-    exchange.prior.is_null() && members.any(|(_, value)| value.as_object().is_some())
+    let is_diagnosed = exchange.prior.is_null() || exchange.client.is_inspected();
+    is_diagnosed && members.any(|(_, value)| value.as_object().is_some())
 }
 
 fn without_values(accepted: &Accepted) -> Failure {
