@@ -79,12 +79,16 @@ async fn a_removed_twin_does_not_come_back_by_a_read() {
 async fn an_ephemeral_value_is_left_out_where_the_server_keeps_the_secret() {
     let document = document("put", json!({"password": secret()}));
     let entry = mapping("{attributes: {password: {kept_by: omission, write_only: twin}}}");
-    let mut api = api(&document, &entry, Store::respond).await;
+    let mut api = api(&document, &entry, |store, line, body| {
+        store.respond(&line.replace("PUT", "PATCH"), body)
+    })
+    .await;
     api.converges(&twin("a", "first run", 1)).await;
     api.converges(&twin("b", "second run", 1)).await;
     let mut requests = api.server.take().into_iter();
     let update = requests.find(|(line, _)| line.starts_with("PUT"));
     assert_eq!(update.unwrap().1, json!({"name": "b"}));
+    assert_eq!(api.first()["password"], "first run");
 }
 
 #[tokio::test]

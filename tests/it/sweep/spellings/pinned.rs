@@ -234,6 +234,17 @@ async fn a_failed_rotation_or_removal_can_be_reverted() {
 }
 
 #[tokio::test]
+async fn a_secret_that_reads_omit_changes_and_leaves_its_twin_without_a_warning() {
+    let mapping = mapping(Json::Null).to_string();
+    let mut api = api(&with_doors(), &mapping, hiding_codes).await;
+    let stored = json!({"port": 80, "code": "third"});
+    for door in [twin(80, "first", 1), twin(80, "second", 2), stored] {
+        api.converges(&widget("a", &[door])).await;
+    }
+    assert_eq!(codes(&api), ["third"]);
+}
+
+#[tokio::test]
 async fn an_unknown_element_may_turn_out_to_have_either_spelling() {
     let list = |door: Json| widget("a", &[door]);
     let map = |mut door: Json| {

@@ -32,6 +32,10 @@ impl Comparison<'_> {
             if is_withheld(attribute, node.expected) {
                 return (attribute.name, self.withheld(child));
             }
+            // A secret that leaves its twin has no history in the memory.
+            if is_withheld(attribute, node.prior) {
+                child.prior = &Value::Null;
+            }
             if let Some(config) = config_if_write.as_deref() {
                 // A write learns from each attribute.
                 child.config = config;
@@ -97,10 +101,15 @@ impl Comparison<'_> {
             return node.expected.clone();
         }
         node.within.omitted = self.omits(&node);
-        // No state has the prior value, so whatever the server has beyond the plan counts as left over from that.
-        let has_entries = matches!(node.kind, Kind::Map(_) | Kind::Json | Kind::Dynamic);
-        if node.prior.is_unknown() && (node.expected.is_null() || has_entries) {
-            node.prior = node.stored;
+        // No state has the prior value. Whatever the server has beyond the plan counts as left over from that, and a
+        // new scalar is judged like a first one.
+        if node.prior.is_unknown() {
+            let has_entries = matches!(node.kind, Kind::Map(_) | Kind::Json | Kind::Dynamic);
+            node.prior = if node.expected.is_null() || has_entries {
+                node.stored
+            } else {
+                &Value::Null
+            };
         }
         let value = self.value(&node);
         if let Some(keys) = &node.keys {
