@@ -103,9 +103,13 @@ async fn removed_keys_are_sent_as_null_only_if_they_survive() -> Result<(), Fail
             bed["notes"] = json!({"soil": {}});
         }
     });
-    let rejecting = FakeApi::editing(Store::default(), |request, response| {
+    let rejecting = FakeApi::start(Store::default(), |store, request| {
         if request.json()["labels"].get("b") == Some(&json!(null)) {
-            response.status = 400;
+            let mut refusal = Store::default().respond(request);
+            refusal.status = 400;
+            refusal
+        } else {
+            store.respond(request)
         }
     });
     for (api, count, fails) in [

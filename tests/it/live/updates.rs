@@ -328,7 +328,7 @@ fn a_constant_suffix_gets_the_accepting_line() {
 }
 
 #[test]
-fn additions_to_a_list_or_a_map_get_their_accepting_lines() {
+fn additions_to_a_list_get_an_accepting_line_and_those_to_a_map_need_none() {
     let properties = "roles: {type: array, items: {type: string}}, \
         labels: {type: object, additionalProperties: {type: string}}, \
         rules: {type: array, items: {type: object, required: [mode], properties: {mode: {type: string}}}}, \
@@ -359,7 +359,7 @@ fn additions_to_a_list_or_a_map_get_their_accepting_lines() {
     let line = json!({"equal": "similar"});
     assert_eq!(
         entry(&shop, "van")["attributes"],
-        json!({"roles": line, "labels": line, "rules": line})
+        json!({"roles": line, "rules": line})
     );
 }
 

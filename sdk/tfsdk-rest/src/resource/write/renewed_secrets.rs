@@ -173,7 +173,7 @@ fn report_other_value(
     let condition = "updates renew this secret";
     let mut detail = detail.suggest_if(condition, declaration.type_name, &line);
     if is_returned {
-        detail = detail.also_for_maintainer("Also give the attribute `read: never`.");
+        detail = detail.also_for_maintainer("Also mark the attribute as never read.");
     }
     if exchange.has(Safeguard::RenewedSecrets) {
         let otherwise = "Otherwise turn off the safeguard `renewed_secrets`.";
