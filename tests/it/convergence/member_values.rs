@@ -143,14 +143,15 @@ async fn every_request_converts_what_changes_and_nothing_else() {
             let stored = |size| json!([{"name": "x", "size": 60, "ttl": 70}, {"name": "y", "size": size, "ttl": 80}]);
             api.converges(&widget("a", &parts(1))).await;
             api.set("parts", stored(60));
-            // Nothing has shown in which form reads have `ttl`.
-            if method == "PUT" && conversion == ONE_WAY {
-                let error = api.fails(&widget("a", &parts(2))).await;
-                assert!(error.contains("it may change `parts.ttl`"), "{error}");
-                assert_eq!(api.first()["parts"], stored(60));
-                continue;
-            }
             for name in ["a", "b"] {
+                // A full body has `ttl`, and nothing has shown in which form reads have that.
+                if conversion == ONE_WAY && (method == "PUT" || name == "b") {
+                    let before = api.first();
+                    let error = api.fails(&widget(name, &parts(2))).await;
+                    assert!(error.contains("it may change `parts.ttl`"), "{error}");
+                    assert_eq!(api.first(), before);
+                    continue;
+                }
                 api.converges(&widget(name, &parts(2))).await;
                 assert_eq!(
                     api.first()["parts"],

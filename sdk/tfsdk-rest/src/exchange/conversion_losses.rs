@@ -87,8 +87,8 @@ impl Exchange<'_> {
             Cause::UnknownForm => (
                 format!("it may change `{name}`, which the plan keeps"),
                 "Configure that argument, or report this to the provider's maintainer.",
-                "the attribute has a `to` expression, and no `from` says in which form responses have it. Add the inverse, \
-                 or `from: {jq: .}` if they have the value as users write it.",
+                "the attribute has a `to` expression, and no `from` says in which form responses have it. Add one with \
+                 the inverse, or with `.` if they have the value as users write it.",
             ),
         };
         let (method, path) = (operation.method.http(), operation.path);
