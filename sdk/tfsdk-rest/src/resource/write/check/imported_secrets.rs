@@ -3,7 +3,7 @@
 //!
 //! | Imported | Configured | Result |
 //! | --- | --- | --- |
-//! | `{"X-Key": "s3"}` | Null | An error before any request |
+//! | `{"X-Key": "s3"}` | Null | The plan fails |
 //! | `{"X-Key": "s3"}` | `{}` | The secret is erased |
 
 use crate::convergence::unconfigured_secrets;

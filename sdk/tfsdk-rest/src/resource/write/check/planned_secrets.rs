@@ -8,6 +8,7 @@
 //! apply:         PUT [{"name": "ann", "password": "s3"}, {"name": "eve"}]    eve may lose her password
 //! ```
 
+use super::imported_secrets::check_imported_secrets;
 use super::lost_secrets::{History, check_object, is_tracked};
 use crate::convergence::ignored::Ignored;
 use crate::declaration::{Attribute, Kind, OnDestroy, Operation};
@@ -58,6 +59,9 @@ pub(crate) async fn check_planned_secrets(
         ),
     };
     let is_update = !plan.is_null() && !prior.is_null();
+    if is_update {
+        check_imported_secrets(resource, Content::update(config, plan, prior))?;
+    }
     let Some((decision, operations)) = planned_write(resource, config, plan, prior) else {
         return Ok(());
     };
