@@ -107,8 +107,6 @@ pub struct Attribute {
     pub sensitive: bool,
     /// Whether it is kept out of plan and state.
     pub write_only: bool,
-    /// Whether users have chosen its write-only twin somewhere in this object. See `value::withheld`.
-    pub(crate) has_twin: bool,
     /// Whether the API has its properties directly in the parent object. See [`Attribute::inline`].
     pub inline: bool,
     /// Whether it represents the parent's entire API value. See [`Attribute::whole`].
@@ -140,7 +138,6 @@ const fn new(name: &'static str, kind: Kind) -> Attribute {
         returned: true,
         sensitive: false,
         write_only: false,
-        has_twin: false,
         inline: false,
         whole: false,
         clear: Clear::ByBody,

@@ -19,6 +19,8 @@ const CLEARED_WHEN_REMOVED: u16 = 512;
 const LOCK_VERSION: u16 = 1024;
 const MAY_DEFAULT_TO_TRUE: u16 = 2048;
 const NEVER_READ: u16 = 4096;
+/// Whether users have chosen its write-only twin somewhere in this object. See `value::withheld`.
+const HAS_TWIN: u16 = 8192;
 
 impl Attribute {
     /// States that a computed string stays when the object is renamed. Otherwise one that resembles the old name is
@@ -149,5 +151,13 @@ impl Attribute {
 
     pub(crate) fn is_sent_back(&self) -> bool {
         self.flags & SENT_BACK != 0
+    }
+
+    pub(crate) fn add_twin(&mut self) {
+        self.flags |= HAS_TWIN;
+    }
+
+    pub(crate) fn has_twin(&self) -> bool {
+        self.flags & HAS_TWIN != 0
     }
 }

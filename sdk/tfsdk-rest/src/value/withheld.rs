@@ -12,16 +12,16 @@ use tfsdk::Value;
 use tfsdk_conventions::twin;
 
 pub(crate) fn is_withheld(secret: &Attribute, object: &Value) -> bool {
-    secret.has_twin && !member(object, &twin::name(secret.name)).is_null()
+    secret.has_twin() && !member(object, &twin::name(secret.name)).is_null()
 }
 
 pub(crate) fn is_unavailable(secret: &Attribute, object: &Value) -> bool {
-    secret.has_twin && !member(object, &twin::version_name(secret.name)).is_null()
+    secret.has_twin() && !member(object, &twin::version_name(secret.name)).is_null()
 }
 
 /// The secrets that are unavailable anywhere in `value`.
 pub(crate) fn unavailable(kind: &Kind, value: &Value) -> Vec<&'static Attribute> {
-    if !kind.has(|attribute| attribute.has_twin) {
+    if !kind.has(|attribute| attribute.has_twin()) {
         return Vec::new();
     }
     if let Some(element) = kind.element() {
@@ -42,7 +42,7 @@ pub(crate) fn unavailable(kind: &Kind, value: &Value) -> Vec<&'static Attribute>
 /// `value` as a refresh has it: with null for each withheld secret.
 pub(crate) fn without_withheld(kind: &Kind, value: &Value) -> Value {
     let mut value = value.clone();
-    if kind.has(|attribute| attribute.has_twin) {
+    if kind.has(|attribute| attribute.has_twin()) {
         clear(kind, &mut value);
     }
     value

@@ -71,7 +71,7 @@ pub(crate) fn forget_unread(
         }
         let may_be_masked = attribute.sensitive && value.as_str().is_some();
         let is_unverifiable = !attribute.returned || may_be_masked;
-        if attribute.has_twin && value.is_unknown() {
+        if attribute.has_twin() && value.is_unknown() {
             // The prior value of a twin is known only to be set, and now not even that.
             *value = Value::unknown();
         } else if is_unverifiable && !planned.is_null() && changed(attribute, planned, value) {

@@ -36,7 +36,7 @@ pub(crate) fn without_write_only(
 }
 
 fn is_write_only(attribute: &Attribute) -> bool {
-    attribute.write_only || attribute.has_twin
+    attribute.write_only || attribute.has_twin()
 }
 
 fn has_write_only_value(attribute: &Attribute, value: &Value) -> bool {

@@ -95,7 +95,7 @@ pub(crate) fn with_nulls(kind: &Kind, values: [&Value; 3]) -> Value {
                     let [planned, prior, stored] =
                         values.map(|value| member(value, attribute.name));
                     // The prior value of a write-only twin is known only from the server.
-                    let is_withheld = attribute.has_twin && prior.is_unknown();
+                    let is_withheld = attribute.has_twin() && prior.is_unknown();
                     let prior = if is_withheld { stored } else { prior };
                     *own = with_nulls(&attribute.kind, [planned, prior, stored]);
                 }

@@ -36,7 +36,7 @@ fn with_version(
         attribute.kind = with_members(attribute.kind, members);
     } else if is_in_use {
         attribute.sensitive = true;
-        attribute.has_twin = true;
+        attribute.add_twin();
         attributes.extend([twin::name(name), twin::version_name(name)].map(unsent_number));
     } else {
         let mut version =

@@ -70,7 +70,7 @@ fn can_be_resent(declaration: &'static Resource, attribute: &Attribute) -> bool 
     let is_shared =
         (binding.owns_listed.iter()).any(|address| address.split('.').next() == Some(name));
     let is_key = wire::identity(declaration).contains(&name);
-    let is_in_state = !attribute.write_only && !attribute.has_twin;
+    let is_in_state = !attribute.write_only && !attribute.has_twin();
     if !is_in_state || is_key || is_parameter || may_replace || is_shared {
         return false;
     }
