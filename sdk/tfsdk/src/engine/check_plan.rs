@@ -213,12 +213,15 @@ impl Check<'_> {
         values: [&Value; 3],
         hidden: Shown,
     ) {
-        let [_, _, planned] = values;
+        let [config, _, planned] = values;
         if planned.is_unknown() && member.attribute().is_none() {
             self.faults.at(
                 trail,
                 "a block may not be unknown as a whole; only attributes inside may be.",
             );
+        } else if planned.is_null() && !config.is_null() {
+            self.faults
+                .at(trail, "the element is configured, but the plan is null.");
         } else if let Some((_, inside)) = member.nested()
             && !planned.is_null()
         {

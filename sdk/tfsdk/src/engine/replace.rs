@@ -160,22 +160,33 @@ fn collect_nested(
     }
 }
 
-fn element_replaces(inside: Members<'_>, values: [&Value; 3]) -> bool {
+fn element_replaces(inside: Members<'_>, trail: &Trail<'_>, values: [&Value; 3]) -> bool {
     let mut found = Vec::new();
-    object(inside, &Trail::Root, values, &mut found);
+    object(inside, trail, values, &mut found);
     !found.is_empty()
 }
 
 /// The same for the plan that `config` would get as the successor of `prior`.
-fn successor_replaces(inside: Members<'_>, config: &Value, prior: &Value) -> bool {
+fn successor_replaces(
+    inside: Members<'_>,
+    trail: &Trail<'_>,
+    config: &Value,
+    prior: &Value,
+) -> bool {
     let proposed = propose::object(inside, config, prior, Marking::KeepPrior);
-    element_replaces(inside, [config, prior, &proposed])
+    element_replaces(inside, trail, [config, prior, &proposed])
 }
 
 /// Whether an unknown collection may turn out to have a new or changed element that replaces the object.
 fn may_replace_once_known(inside: Members<'_>, prior: &Value) -> bool {
     let mut priors = tree::objects(prior).chain([&tree::NULL]);
-    priors.any(|prior| element_replaces(inside, [&tree::UNKNOWN, prior, &tree::UNKNOWN]))
+    priors.any(|prior| {
+        element_replaces(
+            inside,
+            &Trail::Root,
+            [&tree::UNKNOWN, prior, &tree::UNKNOWN],
+        )
+    })
 }
 
 /// The `free` prior elements whose keys `element` may turn out to have.
@@ -210,11 +221,14 @@ fn list(
     let placed = pairing::or_by_position(&pairs, keys, prior);
     let free = pairing::unpaired(&pairs, prior);
     let is_known = values[0].is_wholly_known();
+    let replaces_in_place = |position: usize| {
+        let trail = Trail::Index(trail, position);
+        successor_replaces(inside, &trail, &config[position], &prior[position])
+    };
     let is_edited_in_place = keys.is_empty()
         && config.len() == prior.len()
         && !free.is_empty()
-        && !(config.iter().zip(prior))
-            .any(|(config, prior)| successor_replaces(inside, config, prior));
+        && !(0..config.len()).any(replaces_in_place);
     for (position, (config, planned)) in config.iter().zip(planned).enumerate() {
         let partner = placed[position].map(|position| &prior[position]);
         let partners = match pairs[position] {
@@ -253,9 +267,9 @@ fn set(
             partners.extend(with_possible_keys(keys, inside, config, &free));
         }
         partners.into_iter().any(|prior| match place {
-            Some(place) => element_replaces(inside, [config, prior, &planned[place]]),
+            Some(place) => element_replaces(inside, &Trail::Root, [config, prior, &planned[place]]),
             // `modify_plan` may have dropped or rewritten the element; Terraform allows that for blocks.
-            None => successor_replaces(inside, config, prior),
+            None => successor_replaces(inside, &Trail::Root, config, prior),
         })
     };
     let mut elements = config.iter().zip(pairs.into_iter().zip(places));
