@@ -44,7 +44,8 @@ async fn apache_accepts_md5_a_reused_nonce_and_the_answer_to_a_stale_one() {
         lines.filter(|line| line.contains(path)).count()
     };
     assert_eq!(challenges(" /widgets"), 1, "{log}");
-    assert_eq!(challenges(" /wrong/widgets"), 2, "{log}");
+    // Two each for the list and the create.
+    assert_eq!(challenges(" /wrong/widgets"), 4, "{log}");
     assert!(challenges("stale=true") > 0, "{log}");
 }
 
