@@ -223,8 +223,26 @@ impl Widget<'_> {
         }
         let outcome = outcome.succeeded()?;
         let is_new = self.api.state().server.created != created;
-        self.judge(if is_new { &Json::Null } else { before }, settings)?;
-        self.require_empty_plan(&block, &outcome).await
+        match self.judge(if is_new { &Json::Null } else { before }, settings) {
+            Err(fault) if !self.is_stated_limit(&fault, &outcome) => Err(fault),
+            _ => self.require_empty_plan(&block, &outcome).await,
+        }
+    }
+
+    /// The two wrong results that `docs/start/limits.md` admits with a warning. No read shows either value.
+    fn is_stated_limit(&self, fault: &Fault, outcome: &Outcome) -> bool {
+        let subject = &self.draw.fields[0];
+        let warning = match fault.kind {
+            Kind::RemovedValueStays if subject.shown == Shown::Omitted => {
+                "The API may have another value than the state"
+            }
+            Kind::ChangeNotStored if self.draw.is_create_only(subject) => {
+                "A write-only value is tracked from now on"
+            }
+            _ => return false,
+        };
+        let is_of_subject = fault.detail.contains(&format!("`{}`", subject.name));
+        is_of_subject && outcome.text().contains(warning)
     }
 
     /// `before` is null if the apply has created the widget.
