@@ -11,13 +11,13 @@ use tfsdk_testing::Core;
 
 /// For each sweep, how many of 1,000 steps may stop. Each prints its share with `--nocapture`. Lower a limit when that falls.
 const LIMITS: &[(&str, u64)] = &[
-    ("main", 1000),
-    ("list as map", 1000),
-    ("twins", 1000),
-    ("whole", 1000),
-    ("tasks", 1000),
-    ("relay", 1000),
-    ("pump", 1000),
+    ("main", 3),
+    ("list as map", 2),
+    ("twins", 47),
+    ("whole", 40),
+    ("tasks", 0),
+    ("relay", 141),
+    ("pump", 0),
 ];
 
 /// The stops that a provider has reported.
