@@ -1277,7 +1277,8 @@ resources:
         sent: always
         returned: always
         reset: 'null'
-        equality: unordered
+        equality:
+          form: cidr
         validators:
         - form: cidr
         description: Networks that may connect.
@@ -1286,8 +1287,6 @@ resources:
           because: it is optional in requests, and null means unset
         - rule: format.cidr
           because: a CIDR range has a fixed syntax; a single address is also accepted
-        - rule: collection.unordered
-          because: its name suggests that only membership matters
       bought_at:
         wire: boughtAt
         kind: string

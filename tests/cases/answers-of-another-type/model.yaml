@@ -63,6 +63,20 @@ resources:
           because: it is empty unless it is configured, so removing it clears it
         - rule: field.expanded
           because: responses have it at `owner.name`
+      price:
+        wire: price
+        kind: number
+        presence: optional_computed
+        plan: keeps_prior_value
+        sent: always
+        returned: always
+        reset: server
+        equality: exact
+        reasons:
+        - rule: presence.optional_in_answer
+          because: it is optional in requests, and responses return the server's value if it is omitted
+        - rule: removal.resets
+          because: removing it lets the server choose the value again
       size:
         wire: size
         kind: string
@@ -178,7 +192,7 @@ resources:
     - rule: read.get_item
       because: '`GET /beds/{bedId}` scores 10: GET on the item (10)'
     - rule: update.covers_create
-      because: '`PUT /beds/{bedId}` scores 8: PUT on the item with 7 of the create''s 7 fields (8)'
+      because: '`PUT /beds/{bedId}` scores 8: PUT on the item with 8 of the create''s 8 fields (8)'
     - rule: delete.item
       because: '`DELETE /beds/{bedId}` scores 10: DELETE on the item (10)'
     - rule: name.noun

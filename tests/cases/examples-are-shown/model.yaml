@@ -75,7 +75,8 @@ resources:
         plan: as_configured
         sent: always
         returned: always
-        equality: unordered
+        equality:
+          form: cidr
         validators:
         - form: cidr
         reasons:
@@ -83,8 +84,6 @@ resources:
           because: the create request requires it
         - rule: format.cidr
           because: a CIDR range has a fixed syntax; a single address is also accepted
-        - rule: collection.unordered
-          because: servers often reorder collections of this name
       rooms:
         wire: rooms
         kind:

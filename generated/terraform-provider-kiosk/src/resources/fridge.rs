@@ -34,7 +34,7 @@ pub static ATTRIBUTES: &[Attribute] = &[
     list("allowed", &STRING)
         .optional()
         .clear(Clear::Null)
-        .equality(Equality::Unordered)
+        .equality(Equality::Form(Form::Cidr))
         .validate(&[form(Form::Cidr)])
         .resets()
         .doc("Networks that may connect."),
