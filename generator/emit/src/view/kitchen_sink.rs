@@ -113,6 +113,7 @@ pub fn attributes(text: &str) -> Attributes {
                 ))
             },
         ),
+        ("removable", plain::removable_secret()),
         ("reset", plain::resetting(None)),
         ("reset_to", plain::resetting(Some(true))),
         (

@@ -83,6 +83,15 @@ pub fn resetting(default: Option<bool>) -> Attribute {
     }
 }
 
+pub fn removable_secret() -> Attribute {
+    Attribute {
+        sensitive: true,
+        sent: Sent::Always,
+        plan: PlanRule::KeepsPriorValue,
+        ..attribute(Kind::String, Presence::OptionalComputed)
+    }
+}
+
 pub fn constraints(text: &str) -> Vec<crate::model::Constraint> {
     vec![crate::model::Constraint {
         of: "object".to_owned(),

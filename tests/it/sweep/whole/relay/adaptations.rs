@@ -26,8 +26,8 @@ fn has_cause(adaptation: Adaptation, script: &Script, step: &Step) -> bool {
     match adaptation {
         // Every server chooses durations, to which a removed one returns.
         ObservedDefault => true,
-        // The expression puts back what a full body omits.
-        ClearKept => shape.rewrite == Rewrite::OntoCurrent,
+        // The expression puts back what a full body omits, or the server keeps a removed secret that a request omits.
+        ClearKept => shape.rewrite == Rewrite::OntoCurrent || shape.has(Feature::KeepsSecrets),
         RestoreReset | RestoreEmpty | RepeatUnchanged => shape.has(Feature::ResetsFilters),
         // The value that the expression has put back looks like a read that lags.
         RecentEdits => lags || shape.rewrite == Rewrite::OntoCurrent,

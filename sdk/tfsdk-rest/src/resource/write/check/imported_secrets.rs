@@ -25,6 +25,13 @@ pub(crate) fn check_imported_secrets(
     let mut secrets = unconfigured_secrets(declaration.attributes, content);
     // In a shared collection (`own: listed`), an update leaves the unconfigured elements alone.
     secrets.retain(|address| !declaration.binding.owns_listed.contains(&address.as_str()));
+    // Users may have configured it since the import, in a plan without changes. Nothing shows that, and the removal of
+    // a whole collection, such as `variables`, is an everyday change. The plan has its line, and a warning names it.
+    for attribute in declaration.attributes {
+        if attribute.sensitive && attribute.kind.element().is_some() {
+            secrets.remove(attribute.name);
+        }
+    }
     if secrets.is_empty() {
         return Ok(());
     }
