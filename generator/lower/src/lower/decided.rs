@@ -264,6 +264,8 @@ pub enum Aspect {
     Replacement,
     Sensitivity,
     Type,
+    /// Who chooses its value if it is not configured.
+    Default,
     /// What it means that the argument is not configured.
     Unconfigured,
     /// The same for an argument of a singleton, where its syntax and equality also count.
@@ -288,6 +290,7 @@ pub fn on_attribute(attribute: &Attribute, aspect: Aspect) -> bool {
         Aspect::Replacement => &[&SettingsKey::Replace],
         Aspect::Sensitivity => &[&SettingsKey::Sensitive],
         Aspect::Type => &[&SettingsKey::Type],
+        Aspect::Default => &[&SettingsKey::Computed, &SettingsKey::Default],
         Aspect::Unconfigured => &[
             &SettingsKey::Clear,
             &SettingsKey::Computed,

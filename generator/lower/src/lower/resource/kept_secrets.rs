@@ -10,7 +10,7 @@ use crate::fit::body::{Body, is_sent, request_pointer};
 use crate::infer::{self, prose};
 use crate::lexicon;
 use crate::lower::context::Context;
-use crate::mapping::keys::SettingsKey;
+use crate::lower::decided::{self, Aspect};
 use crate::model::{Attribute, AttributeMap, KeptBy, Resource, Returned};
 use crate::openapi::Api;
 
@@ -42,8 +42,7 @@ fn keep_removed(attributes: &mut AttributeMap) {
 
 /// Whether it is a secret with `default: server`, or with `computed` and `optional`.
 fn is_left_to_server(attribute: &Attribute) -> bool {
-    attribute.is_cleared_secret()
-        && attribute.has_any_mapped(&[&SettingsKey::Default, &SettingsKey::Computed])
+    attribute.is_cleared_secret() && decided::on_attribute(attribute, Aspect::Default)
 }
 
 /// `request` is the object of `attributes` in the update, and `of_update` the description of that operation.
