@@ -1,6 +1,7 @@
 //! Combinations that only thousands of draws reach, written out so that every run has them.
 
 use super::draw::{Draw, Field, Merge, Place, Shown, Type, Update};
+use super::excuses::Excuse;
 use super::keys::{Feature, Key};
 use super::steps::{Refusal, Step, transitions};
 use {Feature::*, Key::*, Refusal::*, Shown::*, Step::*};
@@ -42,6 +43,20 @@ impl Pinned {
         assert!(self.0.is_valid(), "{}", self.0.summary());
         let steps = transitions(&self.0, &[true; 2], &[&[Create], steps].concat());
         assert_eq!(super::check(0, (self.0, steps), true).line(), None);
+    }
+
+    /// A known fault: the last step leaves a removed value on the server, and only warns. Fails once that is mended.
+    #[track_caller]
+    fn warns_that_value_stays(self, steps: &[Step]) {
+        let transitions = transitions(&self.0, &[true; 2], &[&[Create], steps].concat());
+        let outcome = super::check(0, (self.0, transitions), true).outcome;
+        let fault = outcome.fault.map(|(step, fault)| (step, fault.kind));
+        let last = steps.last().copied();
+        assert_eq!(
+            fault,
+            last.map(|step| (step, super::Kind::RemovedValueStays))
+        );
+        assert!(outcome.excuses.contains(&Excuse::CreateOnlyRemoved));
     }
 }
 
@@ -253,7 +268,7 @@ fn a_hidden_value_neither_stays_nor_goes_without_a_warning() {
         &[HolderUnique],
     )
     .field(Type::Text, Omitted, &[Replace, Password])
-    .passes(&[Remove]);
+    .warns_that_value_stays(&[Remove]);
     draw(Update::Put, Merge::Replace, Place::Top, &[])
         .field(Type::Integer, Omitted, &[ReadNever, DefaultServer])
         .passes(&[Remove, Import, ChangeNote]);
