@@ -165,7 +165,7 @@ async fn errors_hide_the_converted_form_of_a_secret() {
 }
 
 #[tokio::test]
-async fn the_summary_names_a_secret_that_an_import_would_lose() {
+async fn the_plan_fails_and_names_a_secret_that_an_import_would_lose() {
     let document = document(
         "patch",
         json!({"password": {"type": "string", "nullable": true}}),
@@ -174,8 +174,10 @@ async fn the_summary_names_a_secret_that_an_import_would_lose() {
     api.converges(&json!({"name": "a", "password": "only copy"}))
         .await;
     api.import("w1").await;
-    let plan = api.plan(&json!({"name": "a"})).await;
-    assert!(plan.warnings[0].summary.contains("`password`"));
+    let plan = api.core.plan(super::WIDGET, json!({"name": "a"})).await;
+    let failure = plan.err().map(|failure| failure.to_string());
+    assert!(failure.is_some_and(|text| text.contains("may erase a secret: `password`")));
+    assert_eq!(api.first()["password"], "only copy");
 }
 
 #[tokio::test]
