@@ -1,4 +1,4 @@
-//! Every kind of write fails for what it has cost beyond its plan, and says nothing of what an honest server changes.
+//! Every kind of write fails for what it has cost beyond its plan, and does not report what an honest server changes.
 
 use super::WIDGET;
 use super::api::{Api, Response, Store, api, content, document, text_of};

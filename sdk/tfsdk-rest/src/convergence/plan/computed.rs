@@ -51,7 +51,7 @@ pub(crate) fn predict_computed(
 }
 
 /// Makes the ids of the elements unknown in each changed list that the server cannot match with its own, and so may
-/// create anew. `has_own_requests` names the top-level lists whose elements are written one by one.
+/// create again. `has_own_requests` names the top-level lists whose elements are written one by one.
 pub(crate) fn expect_new_element_ids(
     attributes: &'static [Attribute],
     has_own_requests: impl Fn(&Attribute) -> bool,

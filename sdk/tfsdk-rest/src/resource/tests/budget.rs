@@ -61,7 +61,7 @@ fn refusal(call: &Call, status: u16) -> Answer {
 }
 
 /// Returns `status` to every write. Each read finds an object in which another property has changed, so that a write which
-/// has waited is built anew.
+/// has waited is built again.
 async fn refusing_writes(status: u16) -> Mock {
     let reads = AtomicUsize::new(0);
     Mock::start(move |call| {
