@@ -18,6 +18,7 @@
 //! | How is an object created, updated and destroyed? | `identity`, `update`, `role`, `switch`, `precondition`, `writes`, `exact_writes`, `safeguards`, `destroy` |
 //! | How is it waited for and refreshed? | `waiting`, `refresh` |
 //! | How do Terraform and its registry see a type? | `layout`, `twins`, `state`, `page` |
+//! | What refers to what? | `reference` |
 //! | Why was something decided, and how surely? | `reasons`, `facts`, `confidence` |
 //! | Which other operations may concern an object? | `unused_updates`, `parents` |
 //! | Which format does `model.yaml` have, and how is an older one read? | `format`, `format_4`, `migration` |
@@ -63,6 +64,7 @@ mod path_parameter;
 mod placeholders;
 mod precondition;
 mod reasons;
+mod reference;
 mod refresh;
 mod refused;
 mod reset;
@@ -131,6 +133,7 @@ pub use parents::crosses_parents;
 pub use path_parameter::PathParameter;
 pub use precondition::IfMatch;
 pub use reasons::{NEEDED, Reason, Reasons};
+pub use reference::{Reference, ReferenceEvidence, References};
 pub use reset::Reset;
 pub use role::{Then, ThenRole};
 pub use search::Search;
@@ -194,6 +197,9 @@ pub struct Provider {
     pub actions: BTreeMap<String, Action>,
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     pub ephemeral: BTreeMap<String, Ephemeral>,
+    /// The attributes that hold keys of other objects, by type name.
+    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+    pub references: BTreeMap<String, References>,
     /// Additions to registry pages, by type name.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     pub pages: BTreeMap<String, Page>,

@@ -70,7 +70,7 @@ pub(crate) fn load(folder: &Path) -> Result<Provider, Diagnostics> {
 /// so the file is streamed, skipping the parts that only documentation needs.
 fn read(path: &Path) -> Option<Provider> {
     let streamed = gen_stored::stream(path, &mut |owner, field, depth| match field {
-        "pages" | "candidates" | "skipped" => depth == 1,
+        "references" | "pages" | "candidates" | "skipped" => depth == 1,
         "example" => owner == "Attribute",
         _ => false,
     });

@@ -461,6 +461,7 @@ pub fn provider(text: &str) -> Provider {
         .collect(),
         actions: actions(text),
         ephemeral: ephemeral(text),
+        references: BTreeMap::new(),
         pages: BTreeMap::new(),
         docs: true,
         tests: true,

@@ -131,6 +131,7 @@ fn without_types(model: &Provider) -> Provider {
         data_sources: BTreeMap::new(),
         actions: BTreeMap::new(),
         ephemeral: BTreeMap::new(),
+        references: BTreeMap::new(),
         objects: BTreeMap::new(),
         candidates: BTreeMap::new(),
         skipped: Vec::new(),

@@ -22,7 +22,10 @@ pub fn baseline(path: &Path) -> Option<Provider> {
     streamed(path, &mut |owner, field, depth| {
         if depth == 1 {
             in_resources = field == "resources";
-            return matches!(field, "description" | "pages" | "candidates" | "skipped");
+            return matches!(
+                field,
+                "description" | "references" | "pages" | "candidates" | "skipped"
+            );
         }
         match field.as_bytes() {
             b"reasons" if has_conversions => false,

@@ -28,7 +28,7 @@ use tfsdk_conventions::Safeguard;
 const IGNORED: [&str; 5] = ["at", "description", "doubts", "example", "reasons"];
 
 /// What cannot matter in the provider. `*` stands for every key.
-const IGNORED_IN_PROVIDER: [&str; 21] = [
+const IGNORED_IN_PROVIDER: [&str; 22] = [
     // How it is published.
     "name",
     "registry",
@@ -45,6 +45,7 @@ const IGNORED_IN_PROVIDER: [&str; 21] = [
     // Documentation and tests.
     "title",
     "description",
+    "references",
     "pages",
     "docs",
     "tests",

@@ -19,7 +19,7 @@ const REVIEW: &str = "An unchanged configuration may have another effect: try it
 pub(super) fn provider(old: &Provider, new: &Provider, log: &mut ChangeLog) {
     let mut found = differences!(old, new, log, Provider { headers authentication signing } except { connection name registry version title description endpoint variables parameters servers resources
         data_sources actions ephemeral pages docs tests custom objects candidates skipped mapping_version
-        extensions
+        extensions references
     });
     name_schemes(old, new, &mut found);
     let connections = [old, new].map(|one| one.connection.clone().unwrap_or_default());

@@ -44,6 +44,7 @@ pub fn empty(
         data_sources: BTreeMap::new(),
         actions: BTreeMap::new(),
         ephemeral: BTreeMap::new(),
+        references: BTreeMap::new(),
         pages: BTreeMap::new(),
         docs: mapping.generate.docs,
         tests: mapping.generate.tests,
