@@ -76,6 +76,24 @@ async fn a_removed_twin_does_not_come_back_by_a_read() {
 }
 
 #[tokio::test]
+async fn a_removed_twin_is_cleared_although_the_server_may_generate_the_secret() {
+    for update in ["put", "patch"] {
+        let document = document(update, json!({"api_token": text()}));
+        let mut api = api(&document, TWINS, |store, line, body| {
+            store.respond(&line.replace("PUT", "PATCH"), body)
+        })
+        .await;
+        let config = json!({"name": "a", "api_token_wo": "leaked-one", "api_token_wo_version": 1});
+        api.converges(&config).await;
+        for name in ["a", "b"] {
+            api.converges(&json!({"name": name})).await;
+            let stored = api.first()["api_token"].clone();
+            assert_eq!(stored.as_str().unwrap_or_default(), "", "{update}");
+        }
+    }
+}
+
+#[tokio::test]
 async fn an_ephemeral_value_is_left_out_where_the_server_keeps_the_secret() {
     let document = document("put", json!({"password": secret()}));
     let entry = mapping("{attributes: {password: {kept_by: omission, write_only: twin}}}");

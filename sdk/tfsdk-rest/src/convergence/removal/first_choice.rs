@@ -8,6 +8,7 @@
 //! a reset string                                 PATCH    ""
 //! a nested one that reads do not return          PATCH    null
 //! a secret that reads do not return              PUT      "", or null if that is invalid
+//! the twin of a computed secret                  any      the same
 //! ```
 //!
 //! A *reset* argument returns to its default when it is removed. `may_be_merged` holds for a *plain* PATCH, whose media
@@ -97,10 +98,17 @@ impl Removed<'_> {
         self.is_top_level && (may_be_merged(self.update) || is_map_in_full_body)
     }
 
-    /// Whether a full body would only omit the secret. Many servers then keep it, and no read would show that.
+    /// Whether the server may keep the secret, and no read would show that: a full body would only omit it, or no state
+    /// has the value of its twin, so that it looks like one that the server has generated.
     pub(super) fn is_unverifiable_secret(&self) -> bool {
         let attribute = self.attribute;
-        attribute.sensitive && !attribute.returned && View::of(self.update) == View::Whole
+        let is_only_omitted = !attribute.returned && View::of(self.update) == View::Whole;
+        let is_computed_twin = attribute.is_cleared_when_removed() && self.is_of_twin();
+        attribute.sensitive && (is_only_omitted || is_computed_twin)
+    }
+
+    fn is_of_twin(&self) -> bool {
+        *self.prior == Value::unknown_not_null()
     }
 
     /// Whether a server that merges nested objects would keep the omitted value, and no read would show that.
@@ -119,8 +127,7 @@ impl Removed<'_> {
     /// after a failed update (see `Decision::doubt`).
     fn is_unverifiable(&self) -> bool {
         // The prior value of a twin is unknown too, but unless the server may choose one, any that remains is that.
-        let is_of_twin = *self.prior == Value::unknown_not_null();
-        let shows_in_read = is_of_twin && !self.attribute.may_be_computed();
+        let shows_in_read = self.is_of_twin() && !self.attribute.may_be_computed();
         !self.attribute.returned || self.prior.is_unknown() && !shows_in_read
     }
 }

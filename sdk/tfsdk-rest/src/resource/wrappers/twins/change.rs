@@ -174,7 +174,7 @@ impl Change {
 
     /// Terraform keeps the last value of an optional and computed argument.
     fn stays_if_removed(&self) -> bool {
-        self.secret.presence == Presence::OptionalComputed && !self.secret.is_reset()
+        self.secret.presence == Presence::OptionalComputed && !self.secret.is_removable()
     }
 
     /// Whether the object keeps a value that the provider does not have, so that a request without it may erase it.

@@ -10,6 +10,7 @@ use crate::value::withheld::is_unavailable;
 use crate::value::{
     elements, enum_members, is_empty, is_empty_for, is_zero_for, member, pair, pointer, put,
 };
+use std::collections::BTreeSet;
 use tfsdk::Value;
 use tfsdk::value::json::Json;
 use tfsdk_conventions::id;
@@ -159,11 +160,11 @@ impl Finder {
         let [Some(planned), Some(prior), Some(stored)] = values.map(Value::as_map) else {
             return;
         };
+        // A server may change the letter case of the keys.
+        let known = planned.keys().chain(prior.keys());
+        let known: BTreeSet<String> = known.map(|key| key.to_ascii_lowercase()).collect();
         for (key, value) in stored {
-            // A server may change the letter case of the keys.
-            let mut known = planned.keys().chain(prior.keys());
-            let is_hidden = !known.any(|own| own.eq_ignore_ascii_case(key));
-            if is_hidden
+            if !known.contains(&key.to_ascii_lowercase())
                 && !is_empty(value)
                 && let Ok(json) = encode::json(element, value, self.phase)
             {
