@@ -29,6 +29,10 @@ const UNUSED: &[(&str, &str)] = &[
     ("Migration::ToList", "see `convergence::keyed_maps`"),
     ("Attribute::maybe_returned", "see `api_quirks::evidence`"),
     ("Attribute::sent_back", "see `sweep::inferred`"),
+    (
+        "Binding::changes_with",
+        "see `convergence::dependent_outputs`",
+    ),
     ("Binding::twins", "see `sweep::twins`"),
     ("Binding::constraints", "see `convergence::argument_rules`"),
     ("Constraint::of", "see `convergence::argument_rules`"),

@@ -56,6 +56,10 @@ pub(crate) fn binding(resource: &model::Resource) -> declared::Binding {
             let changes = resource.attributes.replacing_changes().into_iter();
             slice(changes.map(|(name, own)| (text(&name), change(own))))
         },
+        changes_with: {
+            let outputs = resource.attributes.dependent_outputs().into_iter();
+            slice(outputs.map(|(address, output)| (text(&address), texts(&output.changes_with))))
+        },
         owns_listed: texts(&resource.owns_listed),
         versions: pairs(&resource.versions),
         twins: texts(&resource.twins),

@@ -321,6 +321,9 @@ pub struct Attribute {
     pub presence: Presence,
     #[serde(default)]
     pub plan: PlanRule,
+    /// Narrows `ChangesOnUpdate` to the updates of the arguments at these addresses.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub changes_with: Vec<String>,
     #[serde(default, skip_serializing_if = "is_false")]
     pub replaces: bool,
     /// The kinds of change that force replacement, if not all do.

@@ -23,6 +23,10 @@ pub fn attribute(attribute: &Attribute, object: &mut dyn FnMut(&AttributeMap) ->
     if attribute.as_map {
         of = json!({"as_map": of});
     }
+    // Only where it is set, so that the digests of other attributes stay valid.
+    if !attribute.changes_with.is_empty() {
+        of = json!({"of": of, "changes_with": attribute.changes_with});
+    }
     json!({
         "kind": of,
         "place": [attribute.wire, attribute.places(), attribute.inline, attribute.whole],

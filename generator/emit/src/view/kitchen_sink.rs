@@ -33,6 +33,7 @@ pub fn attributes(text: &str) -> Attributes {
             "string",
             Attribute {
                 plan: PlanRule::ChangesOnUpdate,
+                changes_with: vec!["number".to_owned()],
                 sent: Sent::OnUpdate,
                 clear: Clear::Empty,
                 sensitive: true,

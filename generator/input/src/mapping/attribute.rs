@@ -6,6 +6,7 @@
 //! | Which values may it have? | `validate`, `constraint` |
 //! | Where and how do bodies have it? | `wire`, `update`, `values` |
 //! | What is a change, and which replaces the object? | `equality`, `replace` |
+//! | Which updates change a computed value? | `volatile` |
 //! | How are settings applied by a pattern? | `rule` |
 
 pub(super) mod constraint;
@@ -17,6 +18,7 @@ mod update;
 pub(super) mod validate;
 mod values;
 mod variants;
+mod volatile;
 mod wire;
 
 use crate::model::{Change, Clear, Equality, Literal, Nesting, Presence, Reason, Validator};
@@ -126,6 +128,8 @@ pub struct AttributeMapping {
     /// The attribute that counts the changes of a write-only one.
     pub version: Option<String>,
     pub stable: Option<bool>,
+    /// The arguments under `volatile.with`. `stable` is then false.
+    pub changes_with: Vec<String>,
     pub returned: Option<bool>,
     pub default: Option<Literal>,
     pub server_default: bool,

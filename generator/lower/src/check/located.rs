@@ -34,6 +34,7 @@ pub(super) fn locate(model: &Tree, section: &str, subject: &str, key: &str) -> P
         "replace" => "replaces",
         "computed" => "presence",
         "stable" => "plan",
+        "volatile" => "changes_with",
         "equal" | "order" => "equality",
         "from" => "wire",
         same => same,

@@ -3,7 +3,7 @@
 //!
 //! | Question | Modules |
 //! | --- | --- |
-//! | Do the settings of each attribute agree? | `attribute`, `change`, `layout` |
+//! | Do the settings of each attribute agree? | `attribute`, `change`, `dependent_outputs`, `layout` |
 //! | Can each request be built from the attributes? | `operation`, `placeholder_path`, `overlap` |
 //! | Could a request damage existing objects? | `harm`, `origin` |
 //! | Are imports, identities and state upgrades valid? | `state` |
@@ -13,6 +13,7 @@
 mod action;
 mod attribute;
 mod change;
+mod dependent_outputs;
 mod findings;
 pub(crate) mod harm;
 mod layout;
@@ -100,6 +101,7 @@ fn check_all(provider: &Provider, mut findings: Findings) {
         findings.about("resources", &resource.operations.create);
         check_type_name(provider, name, &mut findings);
         check_resource(name, resource, &mut findings);
+        dependent_outputs::check(name, resource, &mut findings);
         harm::check(name, resource, &mut findings);
         origin::check(name, resource, &mut findings);
         state::check(name, resource, &mut findings);

@@ -26,7 +26,7 @@ pub fn attribute(old: &Attribute, new: &Attribute) -> bool {
         }};
     }
     equal! {
-        wire sent_at presence plan replaces replaces_when sent returned sensitive write_only
+        wire sent_at presence plan changes_with replaces replaces_when sent returned sensitive write_only
         inline whole clear reset equality as_map default validators deprecated
     }
 }

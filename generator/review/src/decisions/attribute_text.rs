@@ -74,6 +74,10 @@ pub fn details(managed: Managed<'_>, address: &str, chain: &[&Attribute]) -> Vec
         details.extend(validators::details(attribute));
         details.extend(additions(managed, address));
     }
+    if !attribute.changes_with.is_empty() {
+        let arguments = attribute.changes_with.join(" or ");
+        details.push(format!("changes only with {arguments}"));
+    }
     let is_read = managed.resource.operations.read.is_some();
     if is_read
         && outer
@@ -350,7 +354,7 @@ pub fn fine_print(chain: &[&Attribute]) -> Vec<String> {
     if outer.iter().any(|object| object.replaces) {
         details.extend(replacement(attribute));
     }
-    if attribute.plan == PlanRule::ChangesOnUpdate {
+    if attribute.plan == PlanRule::ChangesOnUpdate && attribute.changes_with.is_empty() {
         details.push("may change with each update".to_owned());
     }
     if attribute.presence != Presence::Computed {

@@ -73,6 +73,8 @@ pub struct Binding {
     pub owns_listed: &'static [&'static str],
     /// Changes that force replacement, by attribute. Names may be dotted paths.
     pub replaced_when: &'static [(&'static str, Change)],
+    /// Computed attributes, each with the only arguments whose updates change it. Names may be dotted paths.
+    pub changes_with: &'static [(&'static str, &'static [&'static str])],
     /// The conditions to wait for after a request.
     pub waits: &'static [Wait],
     /// The default timeout of each step in seconds, which users can override in `timeouts`.
@@ -135,6 +137,7 @@ impl Binding {
             constraints: &[],
             owns_listed: &[],
             replaced_when: &[],
+            changes_with: &[],
             waits: &[],
             timeouts: &[],
             consistency: None,
@@ -279,6 +282,21 @@ impl Binding {
     pub const fn replaced_when(mut self, changes: &'static [(&'static str, Change)]) -> Self {
         self.replaced_when = changes;
         self
+    }
+
+    /// Keeps these computed attributes known, except in the plans that change one of their arguments.
+    pub const fn changes_with(
+        mut self,
+        outputs: &'static [(&'static str, &'static [&'static str])],
+    ) -> Self {
+        self.changes_with = outputs;
+        self
+    }
+
+    /// Whether [`Self::changes_with`] names the attribute at `address`.
+    pub(crate) fn is_dependent_output(&self, address: &str) -> bool {
+        let mut outputs = self.changes_with.iter();
+        outputs.any(|(output, _)| *output == address)
     }
 
     /// The conditions to wait for after a request.

@@ -38,6 +38,9 @@ pub(crate) fn of_resource(resource: &Resource) -> Schema {
     for (address, change) in resource.binding.replaced_when {
         replacement::add(&mut attributes, resource.attributes, address, *change);
     }
+    for (address, _) in resource.binding.changes_with {
+        keep_prior_value(&mut attributes, address);
+    }
     let versions = Vec::from_iter(
         resource
             .binding
@@ -50,6 +53,23 @@ pub(crate) fn of_resource(resource: &Resource) -> Schema {
     attributes.extend(timeouts::attribute(resource));
     let block = block(attributes, resource.doc, resource.deprecated);
     Schema::new(block).version(resource.schema_version)
+}
+
+/// For an output that changes only with some arguments. `convergence::plan` makes it unknown when one of those does.
+fn keep_prior_value(attributes: &mut Attributes, address: &str) {
+    let (name, rest) = address.split_once('.').unwrap_or((address, ""));
+    let Some(attribute) = attributes.get_mut(name) else {
+        return;
+    };
+    if rest.is_empty() {
+        for rule in &mut attribute.plan_rules {
+            if *rule == PlanRule::ChangesOnUpdate {
+                *rule = PlanRule::KeepsPriorValue;
+            }
+        }
+    } else if let AttributeKind::Nested(_, members) = &mut attribute.kind {
+        keep_prior_value(members, rest);
+    }
 }
 
 pub(crate) fn block(attributes: Attributes, doc: &'static str, deprecated: &'static str) -> Block {

@@ -123,6 +123,10 @@ fn binding(resource: &model::Resource) -> Expression {
             .map(|(name, own)| tuple([string(name), change(own)]));
         chain = chain.method("replaced_when", [slice(changes.collect())]);
     }
+    let outputs = resource.attributes.dependent_outputs().into_iter();
+    let outputs =
+        outputs.map(|(address, output)| tuple([string(&address), texts(&output.changes_with)]));
+    chain = with_list(chain, "changes_with", outputs.collect());
     if !resource.versions.is_empty() {
         let versions = resource.versions.iter();
         let versions = versions.map(|(secret, version)| tuple([string(secret), string(version)]));

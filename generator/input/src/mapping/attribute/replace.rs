@@ -60,7 +60,7 @@ impl Reader<'_> {
 }
 
 /// The elements of a non-empty list, or else the value itself.
-fn one_or_more<'t>(tree: &'t Tree, at: &Position) -> Vec<(&'t Tree, Position)> {
+pub(super) fn one_or_more<'t>(tree: &'t Tree, at: &Position) -> Vec<(&'t Tree, Position)> {
     match tree.elements() {
         [] => vec![(tree, at.clone())],
         _ => tree.elements_at(at).collect(),

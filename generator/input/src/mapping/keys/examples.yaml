@@ -310,6 +310,7 @@ resources:
       id: {computed: true, stable: true}
       region: {optional: true, computed: true}
       revision: {volatile: true}
+      slug: {volatile: {with: name}}
 ---
 # Pages show this value, and `gen test --live` sends it.
 resources:

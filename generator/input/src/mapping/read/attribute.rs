@@ -92,7 +92,7 @@ impl Reader<'_> {
                     _ => self.reject(&place, value, "`true`, `false` or `twin`"),
                 },
                 Key::Stable => attribute.stable = Some(self.flag(value, &place)),
-                Key::Volatile => attribute.stable = Some(!self.flag(value, &place)),
+                Key::Volatile => self.volatile(value, &place, attribute),
                 Key::Read => match value.as_str() {
                     Some("never") => attribute.returned = Some(false),
                     Some("always") => attribute.returned = Some(true),

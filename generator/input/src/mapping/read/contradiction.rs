@@ -27,6 +27,7 @@ type Rule = (&'static [(&'static str, Condition)], &'static str);
 
 const FIXED: &str = "a constant has one value, which is always sent";
 const STORED: &str = "a write-only value is not stored, so it cannot be kept or compared";
+const SURVIVES: &str = "a computed value either survives updates or may change with them";
 const TEXT: &str = "an attribute of this type has no elements, variants or nested attributes";
 const SINGLE: Condition = One(&["json", "dynamic", "string", "number", "integer", "bool"]);
 const EXTRA: &str = "an `extra` attribute does not exist in the API; for one that only the document \
@@ -76,6 +77,7 @@ const ATTRIBUTE: &[Rule] = &[
     (&[("const", Anything), ("write_only", True)], FIXED),
     (&[("const", Anything), ("replace", True)], FIXED),
     (&[("const", Anything), ("volatile", True)], FIXED),
+    (&[("const", Anything), ("volatile", Object)], FIXED),
     (
         &[("required", True), ("optional", True)],
         "an attribute is either required or optional",
@@ -119,10 +121,8 @@ const ATTRIBUTE: &[Rule] = &[
         ],
         "an attribute that is removed from the configuration takes its default",
     ),
-    (
-        &[("stable", True), ("volatile", True)],
-        "a computed value either survives updates or may change with them",
-    ),
+    (&[("stable", True), ("volatile", True)], SURVIVES),
+    (&[("stable", Anything), ("volatile", Object)], SURVIVES),
     (&[("write_only", True), ("computed", True)], STORED),
     (&[("write_only", True), ("default", Anything)], STORED),
     (&[("write_only", True), ("stable", Anything)], STORED),

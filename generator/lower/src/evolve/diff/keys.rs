@@ -65,6 +65,7 @@ fn gone_response(response: &Value) -> Value {
 fn of_field(field: &str) -> &str {
     match field {
         "among" => "where",
+        "changes_with" => "volatile.with",
         "entries" => "list",
         "equality" => "equal",
         "from_provider" => "parameters",

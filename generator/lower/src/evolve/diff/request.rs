@@ -241,7 +241,7 @@ pub(super) fn attribute(
     // These fields name properties of the API, which renames of attributes do not affect.
     let renames = std::mem::take(&mut log.renames);
     let mut found = differences!(old, new, log, Attribute {
-        wire sent_at plan sent returned inline whole clear reset equality
+        wire sent_at plan changes_with sent returned inline whole clear reset equality
     } except {
         kind as_map presence replaces replaces_when sensitive write_only default validators example description deprecated handling conversions reasons
     });
@@ -274,7 +274,7 @@ pub(super) fn attribute(
     found.retain(|one| match one.path[0].as_str() {
         "wire" => !old.wire.starts_with(MOVED),
         "plan" => log.kind == "resource" && old.presence == new.presence,
-        "returned" => log.kind == "resource",
+        "returned" | "changes_with" => log.kind == "resource",
         // A change to or from a map is reported as one of the type.
         "equality" if old.as_map || new.as_map => false,
         "inline" | "whole" => true,
@@ -283,6 +283,7 @@ pub(super) fn attribute(
     report(at, found, log, |path, one| match path[0] {
         _ if usage != Usage::Managed => true,
         "wire" | "sent_at" | "plan" | "sent" | "kind" | "inline" | "whole" => true,
+        "changes_with" => true,
         "returned" => one.new == "never" || takes_any_stored_value(old, new),
         "equality" => one.old == "exact",
         // It was required, so no existing configuration omits it.

@@ -68,6 +68,7 @@ pub fn argument(attribute: &Attribute) -> Attribute {
         sent: Sent::Never,
         returned: attribute.returned,
         replaces_when: Vec::new(),
+        changes_with: Vec::new(),
         default: None,
         validators: Vec::new(),
         example: None,

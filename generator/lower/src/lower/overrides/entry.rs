@@ -106,6 +106,7 @@ pub fn apply_to_data_source(
                 .collect(),
             validators: Vec::new(),
             stable: None,
+            changes_with: Vec::new(),
             default: None,
             constant: None,
             clear: None,

@@ -122,6 +122,7 @@ pub fn set(attribute: &mut Attribute, entry: &AttributeMapping) {
         Some(false) => attribute.plan = PlanRule::ChangesOnUpdate,
         None => {}
     }
+    attribute.changes_with.clone_from(&entry.changes_with);
     attribute.sensitive = entry.sensitive.unwrap_or(attribute.sensitive);
     if attribute.sensitive {
         attribute.example = None;

@@ -10,10 +10,11 @@
 //! a list without keys          the ids of its elements, if the request lacks them
 //! ```
 
+use super::dependent_outputs::expect_dependent_outputs;
 use super::identity::{Identity, predict_ids};
 use crate::convergence::stale::stale_members;
 use crate::convergence::visit::{Place, Then, Traversal};
-use crate::declaration::{Attribute, Equality, Kind, Presence, Resource};
+use crate::declaration::{Attribute, Equality, Kind, Plan, Presence, Resource};
 use crate::value::followers::{Changes, Tie};
 use crate::value::{changed, collection, declared, elements, member, put};
 use crate::wire::request::is_of_another_variant;
@@ -33,6 +34,8 @@ pub(crate) fn predict_computed(
     let attributes = resource.attributes;
     let changes = Changes::of(attributes, config, prior);
     predict_ids(resource, &changes, prior, plan);
+    // An id may be among them, and the object's URL then changes too.
+    expect_dependent_outputs(resource, config, prior, plan);
     make_conflicting_unknown(attributes, config, prior, plan);
     let prediction = Prediction {
         changes,
@@ -44,26 +47,39 @@ pub(crate) fn predict_computed(
         if place.is_guessed || is_unconfigured_reference(place.attribute, config) {
             return Then::Skip;
         }
+        if is_dependent_output(resource, place) {
+            return Then::Skip;
+        }
         prediction.predict(place, config, prior, planned);
         prediction.make_stale_members_unknown(place.attribute, config, prior, planned);
         Then::Descend
     });
 }
 
+/// Whether the declaration names the arguments that the value changes with, so that nothing need be guessed.
+fn is_dependent_output(resource: &Resource, place: &Place<'_>) -> bool {
+    place.attribute.plan == Plan::ChangesOnUpdate
+        && resource.binding.is_dependent_output(&place.address())
+}
+
 /// Makes the ids of the elements unknown in each changed list that the server cannot match with its own, and so may
 /// create again. `has_own_requests` names the top-level lists whose elements are written one by one.
 pub(crate) fn expect_new_element_ids(
-    attributes: &'static [Attribute],
+    resource: &Resource,
     has_own_requests: impl Fn(&Attribute) -> bool,
     prior: &Value,
     plan: &mut Value,
 ) {
-    Traversal::new(attributes, [prior]).visit(plan, |place, planned, [prior]| {
+    Traversal::new(resource.attributes, [prior]).visit(plan, |place, planned, [prior]| {
         let attribute = place.attribute;
         if has_own_requests(attribute) || !changed(attribute, planned, prior) {
             return Then::Skip;
         }
-        let ids = unsent_ids(attribute);
+        let mut ids = unsent_ids(attribute);
+        ids.retain(|id| {
+            let address = format!("{}.{id}", place.address());
+            !resource.binding.is_dependent_output(&address)
+        });
         if !ids.is_empty() && !has_sent_key(attribute) && !elements(planned).is_empty() {
             let mut objects = elements(planned).to_vec();
             for members in objects.iter_mut().filter_map(Value::as_object_mut) {

@@ -30,6 +30,9 @@ pub(super) fn predict_ids(resource: &Resource, changes: &Changes, prior: &Value,
         if attribute.presence != Presence::Computed || !attribute.may_follow_name() {
             continue;
         }
+        if resource.binding.is_dependent_output(address) {
+            continue;
+        }
         // The last id is the object's own, which a rename may change. Any other is a parent's, which a move may change.
         let is_outdated = if Some(address) == addresses.last() {
             changes.renames(resource.type_name, attribute, at(prior, address))

@@ -67,7 +67,7 @@ pub(super) async fn plan_update(
         &mut response.plan,
     );
     plan::expect_new_element_ids(
-        declaration.attributes,
+        declaration,
         |list| members::has_members(declaration, list),
         request.prior,
         &mut response.plan,

@@ -9,7 +9,7 @@
 //!
 //! `record` is the object's private state. A *variant* is one alternative of a `oneOf`, which is an attribute of its own.
 
-use crate::convergence::plan::changes_only_computed;
+use crate::convergence::plan::{changes_only_computed, expect_dependent_outputs};
 use crate::convergence::{ignored, variants};
 use crate::declaration::Resource;
 use crate::hooks;
@@ -76,6 +76,10 @@ async fn adjust_plan(
 
     // The steps above may have filled in values of other variants again.
     variants::drop_other_variants(attributes, config, &mut response.plan);
+    // Scopes and versions are arguments too, and were not planned yet when `plan_update` looked.
+    if is_update && response.plan != *request.prior {
+        expect_dependent_outputs(declaration, config, request.prior, &mut response.plan);
+    }
     // The framework takes the default of another variant for a change. Without it, there may be nothing to update.
     if had_other_variants
         && config.is_wholly_known()

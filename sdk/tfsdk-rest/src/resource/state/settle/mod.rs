@@ -26,6 +26,7 @@ pub(crate) use refresh::{managed_part, next_refresh, refreshed};
 pub(crate) use unknown::{fill_unknown, fill_unreturned, plan_or_prior};
 
 use super::differences::{self, Outcome};
+use super::outdated_outputs;
 use crate::convergence::unplanned::Unplanned;
 use crate::convergence::{Compared, compare_refresh, mark_unremoved, observations, unite_subsets};
 use crate::exchange::Exchange;
@@ -128,12 +129,13 @@ fn report(
     let not_reset = not_reset::not_reset(written, observed);
     let Observed { stored, compared } = observed;
     let remaining = compared.differences.iter().chain(&not_reset);
-    let mut findings = Vec::new();
+    let (mut findings, mut accepted) = (Vec::new(), Vec::new());
     for difference in remaining.chain(&compared.similar) {
         let path = &difference.path;
         let outcome = differences::outcome(written, difference, stored, misfits);
         if outcome == Outcome::Silence {
             exchange.log(&format!("accepted the API's value for `{path}`"));
+            accepted.push(difference);
             continue;
         }
         if outcome == Outcome::Error {
@@ -146,6 +148,7 @@ fn report(
         let finding = differences::report(written, difference, outcome, response, diagnostics);
         findings.push(finding);
     }
+    outdated_outputs::report(written, &accepted, diagnostics);
     written.resource.private.get().findings = findings;
     unplanned::report_each(exchange, written.content.phase, lost, diagnostics);
     // This keeps `after_failure` from comparing the arguments again.

@@ -23,6 +23,7 @@ pub fn with_mapped_settings(
     if mapped.presence {
         (retained.presence, retained.plan, retained.clear) =
             (inferred.presence, inferred.plan, inferred.clear);
+        retained.changes_with.clone_from(&inferred.changes_with);
     }
     if mapped.replacement {
         retained.replaces = inferred.replaces;
