@@ -13,6 +13,11 @@ const UNUSED: &[(&str, &str)] = &[
     ("Form::Quantity", "see `api_quirks::conventions`"),
     ("then::further_read", "see `api_quirks::several_requests`"),
     ("then::member_edit", "see `api_quirks::several_requests`"),
+    ("Attribute::equal_by", "see `convergence::canonical_forms`"),
+    (
+        "canonical::canonical_forms",
+        "see `convergence::canonical_forms`",
+    ),
     ("Attribute::accepts_similar", "see `convergence::verdicts`"),
     (
         "Attribute::may_default_to_true",

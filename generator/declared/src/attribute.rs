@@ -117,6 +117,11 @@ fn attribute(
         model::Equality::MatchedBy(key) => built.equality(declared::Equality::MatchedBy(text(key))),
         model::Equality::Form(form) => built.equality(declared::Equality::Form(self::form(*form))),
     };
+    if attribute.has_canonical_form() {
+        let forms = [attribute.own_form(), attribute.joint_form()];
+        let [own, joint] = forms.map(|jq| text(jq.unwrap_or_default()));
+        built = built.equal_by(leak(declared::canonical_forms(own, joint)));
+    }
     if let Some(value) = &attribute.default {
         built = match attribute.presence {
             model::Presence::Constant => built.constant(leak(literal(value))),

@@ -10,7 +10,7 @@
 //! | What is in the provider block? | `setting`, `server`, `authentication`, `login`, `connection`, `path_parameter`, `extensions` |
 //! | Which types are there beside plain resources? | `data_source`, `search`, `action`, `element`, `custom`, `beside` |
 //! | How are an object's attributes stored? | `attributes`, `attribute_map`, `share` |
-//! | Which type and values does an attribute have? | `kind`, `keyed_map`, `validator`, `refused`, `constraint` |
+//! | Which type and values does an attribute have? | `kind`, `keyed_map`, `validator`, `refused`, `constraint`, `canonical_forms` |
 //! | What does changing or removing it do? | `change`, `reset`, `handling`, `guesses` |
 //! | Where and how do bodies have it? | `wire`, `wire_form`, `conversions`, `expressions`, `expression_key` |
 //! | What does a request consist of? | `operation`, `method`, `parameter`, `placeholders`, `paging` |
@@ -28,6 +28,7 @@ mod attribute_map;
 mod attributes;
 mod authentication;
 mod beside;
+mod canonical_forms;
 mod change;
 mod confidence;
 mod connection;

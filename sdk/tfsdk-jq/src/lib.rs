@@ -12,6 +12,7 @@
 //! | `pattern` | Regular expressions |
 //! | `source`, `literals` | Compile an expression, and explain its mistakes |
 //! | `condition`, `reads` | Judge arguments by an expression, and find the ones that it needs |
+//! | `members` | Finds the arguments that a canonical form is about |
 //!
 //! Only `gen` and `tfsdk-rest` use this crate, so its items are no stable API.
 #![doc(hidden)]
@@ -23,6 +24,7 @@ mod condition;
 mod json;
 mod library;
 mod literals;
+mod members;
 mod number;
 mod pattern;
 mod reads;

@@ -114,12 +114,13 @@ impl Reads {
                 self.term(left, dot);
                 match operator {
                     BinaryOp::Pipe(None) => self.term(right, Dot::Derived),
-                    BinaryOp::Assign
-                    | BinaryOp::Update
-                    | BinaryOp::UpdateMath(_)
-                    | BinaryOp::UpdateAlt => {
+                    BinaryOp::Update => {
                         self.add(dot, Vec::new());
                         self.term(right, Dot::Derived);
+                    }
+                    BinaryOp::Assign | BinaryOp::UpdateMath(_) | BinaryOp::UpdateAlt => {
+                        self.add(dot, Vec::new());
+                        self.term(right, dot);
                     }
                     _ => self.term(right, dot),
                 }

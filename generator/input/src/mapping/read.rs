@@ -194,6 +194,7 @@ impl Reader<'_> {
                     resource.relations = self.relations(value, &place);
                     resource.constraints = self.constraints(value, &place);
                 }
+                Key::Equal => resource.parts.equal = self.canonical_form(value, &place),
                 Key::Deprecated => resource.deprecated = self.text(value, &place),
                 Key::From | Key::To => self.transform(value, &place),
                 // Read above, as the envelope.

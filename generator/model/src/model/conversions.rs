@@ -18,6 +18,12 @@ pub struct Conversions {
     /// The expression for requests.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub to: Option<String>,
+    /// The expression for its canonical form.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub equal: Option<String>,
+    /// The resource's expression for the canonical form of this and other arguments.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub joint_equal: Option<String>,
 }
 
 impl Attribute {

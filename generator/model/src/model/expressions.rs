@@ -95,7 +95,8 @@ impl Provider {
     pub fn features(&self) -> impl Iterator<Item = &'static str> {
         let mut resources = self.resources.values();
         let has_constraints = resources.any(|resource| !resource.constraints.is_empty());
-        let jq = (has_constraints || !self.expressions().is_empty()).then_some("jq");
+        let has_others = self.has_canonical_forms() || !self.expressions().is_empty();
+        let jq = (has_constraints || has_others).then_some("jq");
         self.extensions.features().chain(jq)
     }
 }

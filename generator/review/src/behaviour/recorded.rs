@@ -86,11 +86,15 @@ pub fn take_of_attribute(attribute: &mut Attribute) -> Recorded {
             sent_as,
             from,
             to,
+            equal,
+            joint_equal,
         } = *conversions;
         recorded.extend([
             ("mapping.read_as", json!(read_as)),
             ("mapping.sent_as", json!(sent_as)),
             ("jq", json!({"from": from, "to": to})),
+            ("equality.own", json!(equal)),
+            ("equality.joint", json!(joint_equal)),
         ]);
     }
     recorded

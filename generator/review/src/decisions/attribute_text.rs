@@ -3,9 +3,10 @@
 use super::writes::is_within;
 use super::{Managed, removal, validators};
 use crate::spelling::{self, word, words};
+use gen_model::diagnostic::harmless;
 use gen_model::model::{
-    Attribute, Change, Equality, Fact, KeptBy, Kind, Operation, Part, PlanRule, Presence, Returned,
-    Sent, Strictness, Then, Validator, Whole, WireForm,
+    Attribute, AttributeMap, Change, Equality, Fact, KeptBy, Kind, Operation, Part, PlanRule,
+    Presence, Returned, Sent, Strictness, Then, Validator, Whole, WireForm,
 };
 use tfsdk_conventions::{fold, placeholder};
 
@@ -258,6 +259,7 @@ fn reading(managed: Managed<'_>, address: &str, attribute: &Attribute) -> Vec<St
         return details;
     }
     details.extend(comparison(attribute));
+    details.extend(canonical_forms(&managed.resource.attributes, attribute));
     if attribute.handling.strictness == Strictness::Similar {
         details.push("the server may normalise it without causing a diff".to_owned());
     }
@@ -272,6 +274,23 @@ fn reading(managed: Managed<'_>, address: &str, attribute: &Attribute) -> Vec<St
     }
     if attribute.handling.kept_by == Some(KeptBy::Mask) {
         details.push("expects the server to keep the secret when it gets its mask back".to_owned());
+    }
+    details
+}
+
+/// The expressions by which one of a resource's `attributes` is compared.
+fn canonical_forms(attributes: &AttributeMap, attribute: &Attribute) -> Vec<String> {
+    let shown = |jq: &str| {
+        let words: Vec<_> = jq.split_whitespace().collect();
+        harmless(&words.join(" "))
+    };
+    let mut details = Vec::new();
+    if let Some(jq) = attribute.own_form() {
+        details.push(format!("compared by {}", shown(jq)));
+    }
+    if let Some(jq) = attribute.joint_form() {
+        let names: Vec<_> = attributes.jointly_compared().collect();
+        details.push(format!("{} compared by {}", names.join(" and "), shown(jq)));
     }
     details
 }

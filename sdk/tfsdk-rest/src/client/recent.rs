@@ -1,7 +1,8 @@
-//! Tracks the objects that this run of Terraform has created or adopted, and not read since.
+//! Tracks the objects that this run of Terraform has created or adopted, and not read since, and those that it has
+//! refreshed, and not planned since.
 
-use std::collections::BTreeMap;
 use std::collections::btree_map::Entry;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::{Mutex, MutexGuard, PoisonError};
 use std::time::{Duration, Instant, SystemTime, UNIX_EPOCH};
 use tfsdk::Value;
@@ -15,6 +16,7 @@ struct Creates {
     by_object: BTreeMap<String, Created>,
     /// When an object was last created that others refer to by this value.
     by_key: BTreeMap<String, Instant>,
+    refreshed: BTreeSet<String>,
 }
 
 #[derive(Debug)]
@@ -77,6 +79,16 @@ impl Recent {
         let mut creates = self.lock();
         creates.last?;
         creates.by_object.remove(&object())
+    }
+
+    pub(crate) fn add_refresh(&self, object: String) {
+        self.lock().refreshed.insert(object);
+    }
+
+    /// Whether the object has been refreshed since the last call for it.
+    pub(crate) fn take_refresh(&self, object: impl FnOnce() -> String) -> bool {
+        let refreshed = &mut self.lock().refreshed;
+        !refreshed.is_empty() && refreshed.remove(&object())
     }
 
     fn lock(&self) -> MutexGuard<'_, Creates> {

@@ -2,7 +2,7 @@
 
 use super::compared::Compared;
 use super::flags::RESETS;
-use super::{Clear, Form, Kind, Literal, Validator, Wire};
+use super::{CanonicalForms, Clear, Form, Kind, Literal, Validator, Wire};
 
 /// Who sets an attribute.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -114,6 +114,7 @@ pub struct Attribute {
     /// The value to send when it is removed from the configuration.
     pub clear: Clear,
     compared: Compared,
+    pub(super) canonical_forms: Option<&'static CanonicalForms>,
     /// The bits of [`super::flags`], in two bytes to keep attributes small.
     pub(super) flags: u16,
     /// Validators for the configured value.
@@ -145,6 +146,7 @@ const fn new(name: &'static str, kind: Kind) -> Attribute {
             Kind::Json => Compared::Json,
             _ => Compared::Exact,
         },
+        canonical_forms: None,
         flags: 0,
         validators: &[],
         default: None,

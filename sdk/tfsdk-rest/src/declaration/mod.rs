@@ -11,7 +11,7 @@
 //! | How does it reach the API? | `server`, `connection`; `parameter` for defaults of path parameters |
 //! | How does it authenticate? | `authentication`; `grant` for tokens obtained at run time; `login` for the requests of a session |
 //! | How is each type declared? | `resource`, `data_source`, `ephemeral`, `action` |
-//! | How is an attribute declared? | `attribute`; `kind` for its type; `wire` for its location in requests and responses; `literal` for constants |
+//! | How is an attribute declared? | `attribute`; `kind` for its type; `wire` for its location in requests and responses; `literal` for constants; `canonical` for its equality by an expression |
 //! | Which values are valid, and which changes force a replacement? | `validator`, `constraint`; `form` for formats; `change` |
 //! | How does an attribute stay small in memory? | `flags`, `compared` |
 //! | How are the schema and the stored state shaped? | `layout`; `migration` between schema versions |
@@ -28,7 +28,7 @@
 // | --- | --- |
 // | What does a provider offer? | `provider`, `resource`, `data_source`, `search`, `action`, `ephemeral`, `custom` |
 // | How does it reach the API? | `server`, `connection`, `authentication`, `grant`, `login`, `parameter` |
-// | What is an attribute? | `attribute`, `kind`, `flags`, `literal`, `validator`, `form`, `compared`, `change`; `wire` for its property |
+// | What is an attribute? | `attribute`, `kind`, `flags`, `literal`, `validator`, `form`, `compared`, `canonical`, `change`; `wire` for its property |
 // | How does Terraform see a resource and its old states? | `layout`, `migration` |
 // | What is a request? | `operation`, `argument`, `content`, `paging`; `gone` for the responses that mean a missing object |
 // | Which requests make up a lifecycle? | `binding`, `identity`, `update`, `precondition`, `then`, `switch`, `wait`, `element` |
@@ -39,6 +39,7 @@ mod argument;
 mod attribute;
 mod authentication;
 mod binding;
+mod canonical;
 mod change;
 mod compared;
 mod connection;
@@ -85,6 +86,7 @@ pub use attribute::{
 pub use authentication::digest;
 pub use authentication::{Authentication, Placement, Signing, api_key, basic, bearer};
 pub use binding::{Binding, OnDestroy};
+pub use canonical::{CanonicalForms, canonical_forms};
 pub use change::Change;
 pub use connection::{Connection, connection};
 pub use constraint::{Constraint, constraint};

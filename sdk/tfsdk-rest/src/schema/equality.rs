@@ -1,7 +1,7 @@
 //! Adapts an attribute's declared equality, such as case-insensitive or JSON, to the framework's semantic equality.
 
 use crate::declaration::{Attribute, Equality, Kind};
-use crate::value::{View, canonical, equal};
+use crate::value::{View, canonical_for, canonical_form, equal_for};
 use std::sync::Arc;
 use tfsdk::Value;
 use tfsdk::schema::{self, AttributeKind};
@@ -24,7 +24,8 @@ pub(super) fn of(
         | Equality::Form(_) => true,
     };
     let inner = matches!(kind, AttributeKind::Type(_)) && is_lenient(&attribute.kind);
-    (own || inner).then(|| Arc::new(Same(attribute)) as Arc<dyn schema::Equality>)
+    let has_form = canonical_form::is_of_scalar(attribute);
+    (own || inner || has_form).then(|| Arc::new(Same(attribute)) as Arc<dyn schema::Equality>)
 }
 
 fn is_lenient(kind: &Kind) -> bool {
@@ -43,15 +44,10 @@ struct Same(&'static Attribute);
 
 impl schema::Equality for Same {
     fn equal(&self, left: &Value, right: &Value) -> bool {
-        equal(&self.0.kind, self.0.sameness(), left, right, View::Whole)
+        equal_for(self.0, left, right, View::Whole)
     }
 
     fn canonical(&self, value: &Value) -> Option<Value> {
-        Some(canonical(
-            &self.0.kind,
-            self.0.sameness(),
-            value,
-            View::Whole,
-        ))
+        Some(canonical_for(self.0, value, View::Whole))
     }
 }

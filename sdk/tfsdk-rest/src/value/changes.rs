@@ -1,6 +1,6 @@
 //! Decides whether a plan changes an attribute, by the attribute's declared equality.
 
-use super::{View, equal, of_elements};
+use super::{View, canonical_form, equal, of_elements};
 use crate::declaration::{Attribute, Equality, Kind, Presence};
 use crate::value::member;
 use tfsdk::Value;
@@ -10,6 +10,7 @@ pub(crate) fn changed(attribute: &Attribute, plan: &Value, prior: &Value) -> boo
     attribute.presence != Presence::Computed
         && !attribute.write_only
         && value_changed(&attribute.kind, attribute.sameness(), plan, prior)
+        && !canonical_form::is_same(attribute, plan, prior)
 }
 
 pub(crate) fn value_changed(kind: &Kind, equality: Equality, plan: &Value, prior: &Value) -> bool {

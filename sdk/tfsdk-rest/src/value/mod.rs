@@ -6,12 +6,13 @@
 //! | How does a response become a value? | `decode`; `variant` for alternative schemas; `computed` for data sources; `undocumented` for the properties that no attribute covers |
 //! | What if the API has another shape than Terraform? | `projection`, `entries`, `wire_form` |
 //! | Where else do values come from? | `defaults`; `parse` for an import ID or the environment; `sample` for tracing attributes through a request |
-//! | Are two values the same? | `equality` and `format` as declared; `changes` in a plan; `respelling` for a string that the server has rewritten; `pairing` for the elements of two lists |
+//! | Are two values the same? | `equality`, `format` and `canonical_form` as declared; `changes` in a plan; `respelling` for a string that the server has rewritten; `pairing` for the elements of two lists |
 //! | Has the server derived a value from an argument? | `followers` |
 //! | What may be shown or stored? | `secrets`, `digest`, `plain_text`; `withheld` for the value of a write-only twin |
 //! | How is JSON without a declared type handled? | `untyped` encodes it, `embedded` finds documents in strings, and `time` parses times and durations |
 
 mod address;
+pub(crate) mod canonical_form;
 pub(crate) mod changes;
 mod computed;
 pub(crate) mod decode;
@@ -49,8 +50,8 @@ pub(crate) use decode::{
 };
 pub(crate) use defaults::{configured, literal_value, with_defaults};
 pub(crate) use equality::{
-    View, canonical, enum_members, equal, identifying, is_empty, is_empty_for, is_zero,
-    is_zero_for, of_elements,
+    View, canonical, canonical_for, enum_members, equal, equal_for, identifying, is_empty,
+    is_empty_for, is_zero, is_zero_for, of_elements,
 };
 pub(crate) use pairing::{pair, resembles};
 pub(crate) use parse::{of_kind, typed};

@@ -2,7 +2,7 @@
 
 use super::is_zero;
 use crate::declaration::{Attribute, Equality, Kind};
-use crate::value::{View, canonical, equal, of_elements};
+use crate::value::{View, canonical, canonical_for, equal, of_elements};
 use std::borrow::Cow;
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, HashMap};
@@ -82,7 +82,7 @@ impl<'a> Pairing<'a> {
         };
         let key = |value: &Value| {
             let key = value.attribute(attribute.name)?;
-            let key = canonical(&attribute.kind, attribute.sameness(), key, View::Whole);
+            let key = canonical_for(attribute, key, View::Whole);
             (!key.is_null() && key.is_wholly_known()).then_some(key)
         };
         let whole = |value: &Value| canonical(kind, equality, value, View::Whole);

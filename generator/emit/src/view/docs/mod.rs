@@ -7,7 +7,7 @@
 //! | --- | --- |
 //! | Which pages are there? | `index`, `page`, `listed`, `custom_page`, `guide` |
 //! | How does a type's page begin, and what does it note? | `lead`, `wait_note`, `destroy_note` |
-//! | How are its attributes listed? | `schema`, `attribute`, `timeouts`, `constraints` |
+//! | How are its attributes listed? | `schema`, `attribute`, `timeouts`, `constraints`, `canonical_forms` |
 //! | How are the provider's arguments listed? | `provider_arguments`, `provider_block` |
 //! | Which examples does it show? | `example_files`, `import` |
 //! | How is hand-written text added? | `addition` |
@@ -16,6 +16,7 @@
 
 pub mod addition;
 mod attribute;
+mod canonical_forms;
 mod constraints;
 pub mod custom_page;
 mod destroy_note;

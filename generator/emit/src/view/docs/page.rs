@@ -47,6 +47,7 @@ fn all_entries(resource: &model::Resource, address: &str) -> Option<model::Attri
 pub fn resource(docs: &Documentation<'_>, type_name: &str, file: &str) -> PageView {
     let (provider, resource) = (docs.provider, &docs.provider.resources[type_name]);
     let mut all = timeouts::resource_attributes(resource);
+    super::canonical_forms::describe(&mut all);
     let rules = super::constraints::describe(resource, &mut all);
     for name in provider.extensions.defaulted(type_name) {
         let with_defaults = all_entries(resource, name);

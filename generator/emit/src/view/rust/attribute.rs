@@ -1,6 +1,6 @@
 //! Prints attributes as Rust, such as `string("name").required()`, with a static for each nested object.
 
-use super::expression::{Expression, atom, call, reference, slice, string};
+use super::expression::{Expression, atom, call, reference, slice, source_code, string};
 use super::layout::right_side;
 use crate::model;
 use crate::view::ObjectView;
@@ -194,6 +194,11 @@ fn element(name: &str, attribute: &model::Attribute, object: String) -> Expressi
         chain = chain.method("map_by", [string(key)]);
     } else if let Some(equality) = equality(attribute) {
         chain = chain.method("equality", [equality]);
+    }
+    if attribute.has_canonical_form() {
+        let forms = [attribute.own_form(), attribute.joint_form()];
+        let forms = forms.map(|jq| source_code(jq.unwrap_or_default()));
+        chain = chain.method("equal_by", [reference(call("canonical_forms", forms))]);
     }
     if !attribute.validators.is_empty() {
         let validators = attribute.validators.iter().map(validator).collect();

@@ -352,6 +352,13 @@ resources:
       rules: {order: {key: name}}
       labels: {own: listed}
 ---
+# Values with the same canonical form are equal: `16` and `16.4`, and readers with or without the writers.
+resources:
+  widget:
+    equal: {jq: '{readers: (.readers + .writers | unique)}'}
+    attributes:
+      release: {equal: {jq: 'split(".")[0]'}}
+---
 # An update may omit a secret, because the server then keeps it.
 resources:
   widget:

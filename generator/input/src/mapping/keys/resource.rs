@@ -2,8 +2,8 @@
 
 use super::Value::{Any, Either, Flag, List, Map, Object, Scalar, Text, Whole, Words};
 use super::{
-    ATTRIBUTES, Block, CALL, COUNT, Key, MEMBERS, OPERATION, READS, RELATION, SAFEGUARDS, STATUSES,
-    TEXTS, THEN, TRANSFORM, Value, WAITS,
+    ATTRIBUTES, Block, CALL, CANONICAL_FORM, COUNT, Key, MEMBERS, OPERATION, READS, RELATION,
+    SAFEGUARDS, STATUSES, TEXTS, THEN, TRANSFORM, Value, WAITS,
 };
 
 blocks! {
@@ -45,6 +45,7 @@ blocks! {
         Consistency = "consistency": Object(&CONSISTENCY) => "For APIs whose reads lag behind writes.";
         Attributes = "attributes" [Group]: ATTRIBUTES => "Settings for individual attributes, under their names before any `rename`. Write nested attributes with dots, as in `limits.cpu`. The settings also apply to the resource's data sources.";
         Relations = "relations" [Appended, OverrulesLock, OfWrites]: List(&Object(&RELATION)) => "Constraints and rules between arguments, which fail the plan.";
+        Equal = "equal" [Replaced, OfWrites]: Object(&CANONICAL_FORM) => "Compares several arguments by one canonical form, as when the server makes every writer a reader too. For a single argument, write `equal` under `attributes`.";
         Deprecated = "deprecated" [Unchecked]: Text => "Marks the resource as deprecated, with this message.";
         Hooks = "hooks" [Appended]: TEXTS => "Hook points at which your own Rust runs: `plan`, `before_create`, `after_read`, `validate.ATTRIBUTE` and others.";
         SchemaVersion = "schema_version" [Unchecked]: COUNT => "The version of the resource's state.";

@@ -24,6 +24,8 @@ pub struct PartsMapping {
     /// The jq expressions of the entry and of its operations, each at its key `from` or `to`.
     #[doc(hidden)]
     pub expressions: Vec<Placed<String>>,
+    /// The expression of the entry's `equal`, at that key.
+    pub equal: Option<Placed<String>>,
     /// The property that each `error` names, at the position of its expression.
     #[doc(hidden)]
     pub error_fields: Vec<Placed<String>>,

@@ -106,6 +106,9 @@ impl Reader<'_> {
                     value => attribute.default = Some(literal(value)),
                 },
                 Key::Equal if value.as_str() == Some(SIMILAR) => {}
+                Key::Equal if Self::is_canonical_form(value) => {
+                    self.canonical_form(value, &place);
+                }
                 Key::Equal => match value.as_str().and_then(equality) {
                     Some(equality) => attribute.equality = Some(equality),
                     None => self.reject(&place, value, EQUALITIES),

@@ -255,6 +255,11 @@ pub(super) fn attribute(
         let [old, new] = [old, new].map(|form| form.map(|form| form.to_string()));
         found.extend(structure::compare(key, [&old, &new], &log.renames));
     }
+    let [old_forms, new_forms] = [old, new].map(|own| [own.own_form(), own.joint_form()]);
+    for (old, new) in old_forms.into_iter().zip(new_forms) {
+        let [old, new] = [old, new].map(|jq| jq.map(str::to_owned));
+        found.extend(structure::compare("equal", [&old, &new], &log.renames));
+    }
     log.renames = renames;
     if let (Some(Reset::To(from)), Some(Reset::To(to)), Usage::Managed) =
         (old.effective_reset(), new.effective_reset(), usage)
@@ -286,6 +291,7 @@ pub(super) fn attribute(
         "changes_with" => true,
         "returned" => one.new == "never" || takes_any_stored_value(old, new),
         "equality" => one.old == "exact",
+        "equal" => !old.has_canonical_form(),
         // It was required, so no existing configuration omits it.
         "reset" | "clear" if old.presence == Presence::Required => true,
         "reset" => !new.is_enforced() || new.replaces,

@@ -11,11 +11,12 @@
 //! | Which types does a proposal become? | `proposals`, `split` |
 //! | Is a resource certain not to work? | `unworkable` |
 //! | Does a resource keep the lock's operations against inference? | `overruled` |
-//! | What is added to the finished types? | `expressions`, `constraints`, `twins`, `import_lists`, `custom` |
+//! | What is added to the finished types? | `expressions`, `canonical_forms`, `constraints`, `twins`, `import_lists`, `custom` |
 //! | Is a text in braces a misspelled placeholder? | `braces` |
 //! | Does a mapping key have no effect? | `ineffective_keys`, `used_keys`, `other_values` |
 
 mod braces;
+mod canonical_forms;
 mod constraints;
 pub mod custom;
 mod expressions;

@@ -1,6 +1,6 @@
 //! Turns each proposal (an inferred group of operations) into a resource and its data sources, or only the latter.
 
-use super::{constraints, expressions, twins};
+use super::{canonical_forms, constraints, expressions, twins};
 use super::{pairing, split, unworkable};
 use crate::diagnostic::{Code, Diagnostic, Sink};
 use crate::infer::{self, Proposal, line};
@@ -86,8 +86,9 @@ pub fn add(
     };
     let stated = context.mapping.resources.get(&proposal.name);
     let earlier = stated.and_then(|entry| expressions::Earlier::of(provider, entry));
-    let has_additions =
-        twins::are_requested(context, stated) || stated.is_some_and(constraints::are_stated);
+    let has_additions = twins::are_requested(context, stated)
+        || stated.is_some_and(constraints::are_stated)
+        || canonical_forms::are_stated(context.mapping, &proposal.name);
     let other_resources: Option<BTreeSet<String>> =
         has_additions.then(|| provider.resources.keys().cloned().collect());
     let split_names = split::lower(subject, locked, provider, sink).unwrap_or_else(|| {
@@ -124,6 +125,7 @@ fn add_twins_and_constraints(
             added.push(resource);
         }
     }
+    canonical_forms::add(context.mapping, name, &mut added, sink);
     if let Some(entry) = entry {
         constraints::add(entry, &mut added, sink);
     }

@@ -217,6 +217,9 @@ fn change(
     if let Some(equality) = &entry.equality {
         equality::set(attribute, equality);
     }
+    if let Some(jq) = entry.canonical_form() {
+        super::canonical_form::set_own(attribute, jq);
+    }
     if entry.accepts_similar() {
         equality::accept_similar(attribute);
     }

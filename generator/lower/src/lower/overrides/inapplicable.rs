@@ -128,7 +128,10 @@ fn state_keys(entry: &AttributeMapping) -> impl Iterator<Item = &'static str> {
         ("clear", entry.clear.is_some()),
         ("default", entry.server_default),
         ("order", entry.order.is_some()),
-        ("equal", entry.equality.is_some() || entry.accepts_similar()),
+        (
+            "equal",
+            entry.equality.is_some() || entry.accepts_similar() || entry.canonical_form().is_some(),
+        ),
     ];
     let keys = keys.into_iter().filter(|(_, is_set)| *is_set);
     keys.map(|(key, _)| key)

@@ -4,7 +4,7 @@
 //! | --- | --- |
 //! | Which entry applies to an attribute, directly or by a pattern? | `entry`, `rules` |
 //! | What is it called, and which type does it have? | `renaming`, `retype`, `keyed_map`, `layout` |
-//! | Who sets it, and how is it planned and validated? | `settings`, `constraints`, `ownership` |
+//! | Who sets it, and how is it planned and validated? | `settings`, `constraints`, `canonical_form`, `ownership` |
 //! | How is its value converted for the API? | `wire_form`, `expression` |
 //! | How do secrets stay hidden, and when are they sent again? | `secrets`, `write_only_version` |
 //! | What does its page show? | `documentation`, `example` |
@@ -12,6 +12,7 @@
 //! | Which keys do not apply to this kind of type? | `inapplicable` |
 
 pub mod attribute_paths;
+pub mod canonical_form;
 mod constraints;
 pub mod documentation;
 pub mod entry;

@@ -13,8 +13,9 @@ use super::node::Node;
 use super::walk::{has_only_unknown_variants, resolve_unknowns};
 use super::{Against, Comparison};
 use crate::declaration::{Attribute, Kind, Presence};
+use crate::value::canonical_form::Respelling;
 use crate::value::withheld::is_withheld;
-use crate::value::{changed, chosen, collection, configured, is_empty_for, is_zero, member};
+use crate::value::{View, changed, chosen, collection, configured, is_empty_for, is_zero, member};
 use std::collections::BTreeMap;
 use tfsdk::Value;
 
@@ -23,6 +24,8 @@ impl Comparison<'_> {
     pub(super) fn object(&mut self, attributes: &'static [Attribute], node: &Node<'_>) -> Value {
         // A response may fit several variants of a `oneOf`, of which the state can have only one.
         let stored = chosen(attributes, node.expected, node.stored);
+        // Values with the same canonical form are no difference, and so no rewrite to remember.
+        let stored = Respelling::new(View::Returned).object(attributes, node.expected, stored);
         let has_conflicts = attributes.iter().any(Attribute::has_exclusions);
         let has_unreturned_variant = expects_unreturned_variant(attributes, node.expected);
         let in_schema = attributes.iter().filter(|attribute| attribute.is_shown());

@@ -7,7 +7,7 @@ use super::elements::{Elements, Found};
 use super::{Exchange, check_types};
 use crate::declaration::{Argument, Attribute, Equality, Kind, Operation, SoftDelete};
 use crate::failure::Failure;
-use crate::value::{View, at, declared, equal, member, put};
+use crate::value::{View, at, declared, equal, equal_for, member, put};
 use crate::wire::request::argument;
 use crate::wire::response::{Decoded, decode, is_excluded};
 use tfsdk::Value;
@@ -191,7 +191,7 @@ impl Query<'_> {
                             )
                         })
                     }
-                    (kind, wanted) => equal(&kind, one.sameness(), found, wanted, View::Whole),
+                    (_, wanted) => equal_for(one, found, wanted, View::Whole),
                 }
             })
         })

@@ -9,13 +9,14 @@
 //! | `{"id": 900, "state": "queued"}`, to be polled at `/tasks/900` | No object |
 
 use super::creation::Creation;
-use crate::declaration::{Attribute, Resource, Told};
+use crate::declaration::{Attribute, Kind, Resource, Told};
 use crate::exchange::Exchange;
 use crate::failure::Failure;
 use crate::private_state::Underway;
 use crate::resource::identity::evidence::Evidence;
 use crate::resource::identity::likeness::Likeness;
-use crate::value::{View, declared, equal, member, pointer, put, wire_form};
+use crate::value::canonical_form::Respelling;
+use crate::value::{View, declared, equal_for, member, pointer, put, wire_form};
 use crate::wire;
 use crate::wire::location;
 use crate::wire::response::{self, Decoded};
@@ -95,12 +96,13 @@ fn planned_element(
 
 /// Whether no value of a returned object contradicts the plan.
 fn agrees_with_plan(declaration: &'static Resource, plan: &Value, object: &Value) -> bool {
+    let kind = Kind::Object(declaration.attributes);
+    let object = &Respelling::new(View::Returned).everywhere(&kind, plan, object);
     declaration.attributes.iter().all(|attribute| {
         let (planned, returned) = (member(plan, attribute.name), member(object, attribute.name));
         let is_not_comparable =
             !planned.is_wholly_known() || planned.is_null() || returned.is_null();
-        let equality = attribute.sameness();
-        is_not_comparable || equal(&attribute.kind, equality, planned, returned, View::Returned)
+        is_not_comparable || equal_for(attribute, planned, returned, View::Returned)
     })
 }
 

@@ -8,13 +8,15 @@
 //! | None | It is absent, or an error if part of the list could not be read |
 //! | Several | An error that names them |
 
-use crate::declaration::{Attribute, Equality, Kind, Operation, Presence, Resource};
+use crate::declaration::{Attribute, Kind, Operation, Presence, Resource};
 use crate::exchange::Exchange;
 use crate::exchange::elements::{Element, Elements, Found};
 use crate::failure::Failure;
 use crate::resource::identity;
 use crate::resource::read::Lookup;
-use crate::value::{View, declared, decode_exactly, equal, look_up, pointer, selection, wire_form};
+use crate::value::{
+    View, declared, decode_exactly, equal_for, look_up, pointer, selection, wire_form,
+};
 use crate::wire::response::{self, Decoded};
 use std::borrow::Cow;
 use tfsdk::Value;
@@ -275,9 +277,10 @@ impl<'a> Criterion<'a> {
         let kind = self
             .attribute
             .map_or(&Kind::String, |attribute| &attribute.kind);
-        let equality = self.attribute.map_or(Equality::Exact, Attribute::sameness);
-        decode_exactly(kind, found)
-            .is_some_and(|found| equal(kind, equality, &found, self.value, View::Whole))
+        decode_exactly(kind, found).is_some_and(|found| match self.attribute {
+            Some(attribute) => equal_for(attribute, &found, self.value, View::Whole),
+            None => found == *self.value,
+        })
     }
 }
 

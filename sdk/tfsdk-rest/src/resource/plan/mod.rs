@@ -8,6 +8,7 @@
 //! | Question | Module |
 //! | --- | --- |
 //! | Does the object really change where the plan would replace it? | `replacement`, `real_changes` |
+//! | Does the configuration only respell the state? | `canonical_forms` |
 //! | Which values may the object have although the state lacks them? | `state_gaps` |
 //! | Does an imported object already have a planned value? | `imported` |
 //! | What happens to an argument that is no longer configured? | `removed_arguments` |
@@ -17,6 +18,7 @@
 //! | What should the user know that the plan does not show? | `warnings` |
 //! | Has the object failed or expired? | `failed_status`, `half_made` |
 
+pub(crate) mod canonical_forms;
 pub(crate) mod failed_status;
 pub(crate) mod half_made;
 pub(crate) mod headers;

@@ -5,6 +5,7 @@
 //! | --- | --- | --- | --- |
 //! | `disk = { size = 1, id = 7 }` | `{ size = 1, id = (unknown) }` | `id` is computed | `changes_at` |
 //! | `password = null`, after an import | `"secret"` | No read returns it | `changes_at` |
+//! | `zones = ["a"]` | `["A"]` | Both have the same canonical form | `prior_as_planned` |
 //! | `size = 10`, for which the server has stored 16 | `16` | The object has that value | `is_already_stored` |
 //! | `lock_code = "4711"`, after an import | null | `-generate-config-out` writes null for a secret | `is_imported_secret` |
 //! | `password_wo_version = null` | `1` | An earlier release had no such attribute | `with_sent_values` |
@@ -12,7 +13,7 @@
 
 use super::real_changes::{Values, changes_at};
 use super::state_gaps::StateGaps;
-use super::{imported, write_only_versions};
+use super::{canonical_forms, imported, write_only_versions};
 use crate::convergence::{Memory, observations, substitutes};
 use crate::declaration::Resource;
 use crate::private_state::Record;
@@ -25,14 +26,11 @@ pub(super) fn drop_needless(
     request: &ModifyPlanRequest<'_>,
     response: &mut ModifyPlanResponse,
 ) {
+    let sides = [request.config, request.prior, &response.plan];
+    let prior = canonical_forms::prior_as_planned(resource.attributes, sides);
     let values = Values {
         config: request.config,
-        prior: &write_only_versions::with_sent_values(
-            resource,
-            record,
-            request.prior,
-            &response.plan,
-        ),
+        prior: &write_only_versions::with_sent_values(resource, record, &prior, &response.plan),
         plan: &response.plan,
     };
     let gaps = StateGaps::of(record);

@@ -14,7 +14,9 @@ use crate::convergence::{ignored, variants};
 use crate::declaration::Resource;
 use crate::hooks;
 use crate::private_state::Record;
-use crate::resource::plan::{self, failed_status, provider_defaults, write_only_versions};
+use crate::resource::plan::{
+    self, canonical_forms, failed_status, provider_defaults, write_only_versions,
+};
 use crate::resource::state::applied;
 use crate::resource::{RestResource, delete, members, switches, write};
 use tfsdk::resource::{ModifyPlanRequest, ModifyPlanResponse};
@@ -40,7 +42,11 @@ pub(super) async fn run(
         applied::recall_applied(declaration, &mut record, request.config, request.prior);
     }
 
-    adjust_plan(resource, &record, request, response).await;
+    if is_update && canonical_forms::is_only_respelled(resource, &record, request, &response.plan) {
+        Box::pin(plan_respelled(resource, &record, request, response)).await;
+    } else {
+        adjust_plan(resource, &record, request, response).await;
+    }
 
     // The checks build the apply's requests, which take the private state from `resource`.
     *resource.private.get() = Record::load(&response.private);
@@ -50,6 +56,29 @@ pub(super) async fn run(
         check_update(resource, &record, request, response);
         save_outline(declaration, &record, request, response);
     }
+}
+
+/// Plans no changes for a configuration that only respells the state, unless the steps find one all the same, such as a
+/// new write-only value.
+async fn plan_respelled(
+    resource: &RestResource,
+    record: &Record,
+    request: &ModifyPlanRequest<'_>,
+    response: &mut ModifyPlanResponse,
+) {
+    let mut unchanged = ModifyPlanResponse {
+        plan: request.prior.clone(),
+        private: response.private.clone(),
+        ..ModifyPlanResponse::default()
+    };
+    adjust_plan(resource, record, request, &mut unchanged).await;
+    if unchanged.plan != *request.prior || !unchanged.requires_replace.is_empty() {
+        return adjust_plan(resource, record, request, response).await;
+    }
+    response.plan = unchanged.plan;
+    response.private = unchanged.private;
+    response.requires_replace.clear();
+    response.diagnostics.extend(unchanged.diagnostics);
 }
 
 async fn adjust_plan(

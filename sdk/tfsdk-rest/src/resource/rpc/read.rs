@@ -13,7 +13,7 @@ use super::update_identity;
 use crate::convergence::{hide_added, make_configurable, record_imported_defaults, takeover};
 use crate::failure::{Failure, Warning};
 use crate::resource::lookup::occupant;
-use crate::resource::plan::{half_made, provider_defaults};
+use crate::resource::plan::{canonical_forms, half_made, provider_defaults};
 use crate::resource::state::applied;
 use crate::resource::{RestResource, import, read, waiting};
 use crate::schema::timeouts;
@@ -61,6 +61,7 @@ pub(super) async fn run(
     if let Some(timeouts_block) = timeouts_block {
         timeouts::keep(state, timeouts_block);
     }
+    canonical_forms::note_refresh(resource, state);
     update_identity(resource.declaration, state, &mut response.identity);
 }
 

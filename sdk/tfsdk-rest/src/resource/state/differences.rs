@@ -18,11 +18,13 @@
 use super::settle::Written;
 use crate::convergence::findings::{Finding, Mismatch, Significance};
 use crate::convergence::{Difference, observations};
+use crate::declaration::Kind;
 use crate::failure::{Failure, Observation, Trait, Warning};
 use crate::resource::update::unconfirmed;
 use crate::resource::wrappers::default_values::differs_only_in_ignored;
 use crate::resource::{members, write};
-use crate::value::{Misfit, changed, declared, is_zero, member};
+use crate::value::canonical_form::Respelling;
+use crate::value::{Misfit, View, changed, declared, is_zero, member};
 use crate::wire::request::{Content, Phase};
 use tfsdk::{Diagnostics, Step, Value};
 
@@ -134,7 +136,9 @@ pub(super) fn report(
     let argument = Argument::at(written.content, difference);
     let cause = Cause::of(written, difference, &argument, stored);
     let name = exchange.shown_text(&path.to_string());
-    let what = describe(name.as_str(), difference, &argument) + cause.explanation();
+    let what = describe(name.as_str(), difference, &argument)
+        + cause.explanation()
+        + &failed_expression(written, difference, stored).unwrap_or_default();
     if let Outcome::Warning(warning) = outcome {
         let detail = Failure::new(what)
             .advise(advice_after_warning(written, difference, &argument))
@@ -171,6 +175,25 @@ pub(super) fn report(
     let failure = failure.suggest(declaration.type_name, observation);
     failure.report(cause.summary(), diagnostics);
     finding
+}
+
+/// A sentence on the mapping's `equal`, if that could not compare the value.
+fn failed_expression(
+    written: Written<'_>,
+    difference: &Difference,
+    stored: &Value,
+) -> Option<String> {
+    let declaration = written.resource.declaration;
+    let mut respelling = Respelling::new(View::Returned);
+    let kind = Kind::Object(declaration.attributes);
+    respelling.everywhere(&kind, written.content.plan, stored);
+    let chain = observations::chain(declaration, &difference.path);
+    let why = chain
+        .iter()
+        .find_map(|attribute| respelling.failures.get(attribute.name))?;
+    Some(format!(
+        " The expression at `equal` in the provider's mapping failed: {why}."
+    ))
 }
 
 /// The value at the path of a difference. Null and unknown are `None`.

@@ -12,13 +12,14 @@ use super::unconfirmed;
 use crate::convergence::ignored::Ignored;
 use crate::convergence::removal::{self, Removal};
 use crate::convergence::{Followers, Memory, reduce_to_managed_part, restore_unknown_secrets};
-use crate::declaration::{Attribute, Body, Clear, Operation, Resource, When};
+use crate::declaration::{Attribute, Body, Clear, Operation, Presence, Resource, Sent, When};
+use crate::resource::plan::canonical_forms::prior_as_planned;
 use crate::resource::plan::replacement::is_already_stored;
 use crate::resource::plan::write_only_versions;
 use crate::resource::preserve::unchanged;
 use crate::resource::write::{self, FollowUp, follow_ups};
-use crate::resource::{RestResource, switches};
-use crate::value::{member, put};
+use crate::resource::{RestResource, members, switches};
+use crate::value::{at, canonical_form, member, put};
 use crate::wire;
 use crate::wire::request::{Content, Decision, Phase, View, carries, explicit_null, kind};
 use tfsdk::Value;
@@ -49,6 +50,7 @@ pub(crate) fn decide(resource: &RestResource, planned: Content<'_>, ignored: Ign
     let prior = prior_to_change(resource.declaration, &memory, planned);
     let mut decision = Decision::between(attributes, planned, wanted, prior, ignored);
     decision.record_removals(planned.plan, &with_removals);
+    add_dependents(resource.declaration, &mut decision);
 
     // `exact_writes: false` states that a full update needs them.
     let is_full = |update: &Operation| View::of(update) == View::Whole;
@@ -63,13 +65,40 @@ pub(crate) fn decide(resource: &RestResource, planned: Content<'_>, ignored: Ign
     decision
 }
 
-/// The prior state against which changes are found. It differs from Terraform's in two ways:
+/// Makes `decision` send the unchanged arguments that share a canonical form with a changed one.
+fn add_dependents(declaration: &'static Resource, decision: &mut Decision) {
+    let Content { prior, plan, .. } = decision.content();
+    let mut dependents = canonical_form::dependents(declaration.attributes, prior, plan);
+    dependents.retain(|(address, attribute)| {
+        let planned = at(plan, address);
+        // The server may have added elements to an unset collection.
+        let is_emptied =
+            attribute.presence == Presence::Optional && attribute.kind.element().is_some();
+        let has_value = planned.is_wholly_known() && (!planned.is_null() || is_emptied);
+        let is_updated = matches!(attribute.sent, Sent::Always | Sent::OnUpdate);
+        let is_edited_by_elements = members::has_members(declaration, attribute)
+            || declaration.binding.owns_listed.contains(&address.as_str());
+        has_value
+            && is_updated
+            && attribute.returned
+            && !attribute.replaces
+            && !is_edited_by_elements
+            && !decision.is_ignored(address)
+    });
+    for (address, _) in dependents {
+        decision.doubt(&address);
+    }
+}
+
+/// The prior state against which changes are found. It differs from Terraform's in three ways:
 ///
+/// - It has the planned spelling of each value with the same canonical form.
 /// - It lacks the values that the server or others have added, so that their absence from the plan is no removal.
 /// - It has the planned value of a create-only argument that the server stores already. After an import, the state may
 ///   have the server's spelling of it, and the plan that of the configuration.
 fn prior_to_change(declaration: &'static Resource, memory: &Memory, planned: Content<'_>) -> Value {
-    let mut prior = planned.prior.clone();
+    let sides = [planned.config, planned.prior, planned.plan];
+    let mut prior = prior_as_planned(declaration.attributes, sides).into_owned();
     reduce_to_managed_part(declaration.attributes, memory, planned.plan, &mut prior);
     for attribute in declaration.attributes {
         let new = member(planned.plan, attribute.name);

@@ -3,7 +3,7 @@
 //! Each value has one canonical form per view, and values are equal when these are. Canonical forms can be sorted,
 //! which makes sets and unordered lists cheap to compare.
 
-use super::{format, untyped, variant};
+use super::{canonical_form, format, untyped, variant};
 use crate::declaration::{Attribute, Equality, Form, Kind, Presence, Validator};
 use std::collections::BTreeMap;
 use tfsdk::Value;
@@ -23,7 +23,7 @@ pub(crate) enum View {
 }
 
 impl View {
-    fn counts(self, attribute: &Attribute) -> bool {
+    pub(super) fn counts(self, attribute: &Attribute) -> bool {
         match self {
             View::Whole => true,
             View::Configured => attribute.presence != Presence::Computed && !attribute.write_only,
@@ -40,6 +40,21 @@ pub(crate) fn equal(
     view: View,
 ) -> bool {
     left == right || canonical(kind, equality, left, view) == canonical(kind, equality, right, view)
+}
+
+/// Like [`equal`], for whole values of `attribute`, which may have an expression.
+pub(crate) fn equal_for(attribute: &Attribute, left: &Value, right: &Value, view: View) -> bool {
+    equal(&attribute.kind, attribute.sameness(), left, right, view)
+        || canonical_form::is_same(attribute, left, right)
+}
+
+/// The same for [`canonical`].
+pub(crate) fn canonical_for(attribute: &Attribute, value: &Value, view: View) -> Value {
+    let declared = canonical(&attribute.kind, attribute.sameness(), value, view);
+    if declared.is_null() {
+        return declared;
+    }
+    canonical_form::of_scalar(attribute, value).unwrap_or(declared)
 }
 
 /// The canonical form of `value`, which all values equal to it share.
@@ -91,7 +106,7 @@ fn of_members(attributes: &[Attribute], members: &BTreeMap<String, Value>, view:
         .filter(|attribute| attribute.is_shown() && view.counts(attribute));
     Value::object(counted.map(|attribute| {
         let member = members.get(attribute.name).unwrap_or(&Value::Null);
-        match canonical(&attribute.kind, attribute.sameness(), member, view) {
+        match canonical_for(attribute, member, view) {
             // The variant is a value by itself.
             Value::Null if variant::has_tag(attribute, member) => (attribute.name, true.into()),
             member => (attribute.name, member),
@@ -172,7 +187,7 @@ pub(crate) fn identifying(attribute: &Attribute, element: &Kind, value: &Value) 
             let value = value.attribute(key).unwrap_or(&Value::Null);
             member.map_or_else(
                 || value.clone(),
-                |member| canonical(&member.kind, member.sameness(), value, View::Whole),
+                |member| canonical_for(member, value, View::Whole),
             )
         }
         _ => canonical(element, of_elements(equality), value, View::Returned),

@@ -3,6 +3,7 @@
 
 use super::Owner;
 use crate::lower::attribute::relocated;
+use crate::lower::overrides::canonical_form;
 use crate::lower::overrides::constraints::{self};
 use crate::lower::overrides::example;
 use crate::lower::overrides::expression;
@@ -130,6 +131,7 @@ impl Fit<'_> {
             Key::Stable | Key::Volatile => in_plans(|_, one| is_set_by_server(one)),
             Key::Replace => in_plans(takes_replace),
             Key::Clear => in_plans(takes_clear),
+            Key::Equal if is_exact(self.rule) && settings.canonical_form().is_some() => is_resource,
             Key::Equal => in_plans(takes_equality),
         }
     }
@@ -268,6 +270,9 @@ pub fn takes_order(rule: &AttributeMapping, attribute: &Attribute) -> bool {
 }
 
 fn takes_equality(rule: &AttributeMapping, attribute: &Attribute) -> bool {
+    if let Some(jq) = rule.canonical_form() {
+        return canonical_form::fits(jq, attribute);
+    }
     match (&rule.equality, attribute.kind.innermost()) {
         (Some(Equality::Exact), _) => true,
         (Some(Equality::Json), kind) => kind.is_text(),

@@ -9,7 +9,7 @@
 
 use super::{Maps, Node};
 use crate::declaration::{self, Kind};
-use crate::value::{View, canonical, from_text, member};
+use crate::value::{View, canonical_for, from_text, member};
 use crate::wire::request::argument;
 use std::borrow::Cow;
 use std::collections::BTreeMap;
@@ -187,7 +187,7 @@ impl Validator for Keys {
                     continue;
                 }
             };
-            let meaning = canonical(&key.kind, key.sameness(), &value, View::Whole);
+            let meaning = canonical_for(key, &value, View::Whole);
             if let Some(other) = seen.insert(meaning, path.clone()) {
                 let detail = format!(
                     "`{other}` and `{path}` have the same `{}` for the API. Remove one of them.",
