@@ -30,6 +30,7 @@ const UNUSED: &[(&str, &str)] = &[
     ("Attribute::kept_by_mask", "see `convergence::stops`"),
     ("Attribute::kept_by_omission", "see `convergence::stops`"),
     ("Attribute::map_by", "see `convergence::keyed_maps`"),
+    ("Migration::Translate", "see `language::value_names`"),
     ("Migration::ToMap", "see `convergence::keyed_maps`"),
     ("Migration::ToList", "see `convergence::keyed_maps`"),
     ("Attribute::maybe_returned", "see `api_quirks::evidence`"),

@@ -1,6 +1,6 @@
 //! Adds a resource's schema version, state upgrades and former type names to its declaration.
 
-use super::{leak, slice, text, texts};
+use super::{leak, pairs, slice, text, texts};
 use gen_model::model::{Migration, Resource};
 use tfsdk_rest::declaration as declared;
 
@@ -26,6 +26,7 @@ fn migration(step: &Migration) -> declared::Migration {
         Migration::ToInteger(_) => declared::Migration::ToInteger(path),
         Migration::ToNumber(_) => declared::Migration::ToNumber(path),
         Migration::ToBoolean(_) => declared::Migration::ToBoolean(path),
+        Migration::Translate { values, .. } => declared::Migration::Translate(path, pairs(values)),
         Migration::ToMap { key, .. } => declared::Migration::ToMap(path, text(key)),
         Migration::ToList { key, .. } => declared::Migration::ToList(path, text(key)),
     }

@@ -12,7 +12,7 @@
 //! | How are an object's attributes stored? | `attributes`, `attribute_map`, `share` |
 //! | Which type and values does an attribute have? | `kind`, `keyed_map`, `validator`, `refused`, `constraint`, `canonical_forms` |
 //! | What does changing or removing it do? | `change`, `reset`, `handling`, `guesses` |
-//! | Where and how do bodies have it? | `wire`, `wire_form`, `conversions`, `expressions`, `expression_key` |
+//! | Where and how do bodies have it? | `wire`, `wire_form`, `value_names`, `conversions`, `expressions`, `expression_key` |
 //! | What does a request consist of? | `operation`, `method`, `parameter`, `placeholders`, `paging` |
 //! | What is the key, and where does each placeholder get its value? | `origin`, `slot`, `distinct_parameters` |
 //! | How is an object created, updated and destroyed? | `identity`, `update`, `role`, `switch`, `precondition`, `writes`, `exact_writes`, `safeguards`, `destroy` |
@@ -84,6 +84,7 @@ mod twins;
 mod unused_updates;
 mod update;
 mod validator;
+mod value_names;
 mod waiting;
 mod wire;
 mod wire_form;
@@ -147,6 +148,7 @@ pub use state::{LAST_VERSION, Migration, State, Upgrade, import_names};
 pub use switch::{Switch, Switched};
 pub use update::{Body, Clear, Mask, When, mentioned, set_of_element};
 pub use validator::{Form, Validator};
+pub use value_names::NameTable;
 pub use waiting::{Consistency, LifeStep, Poll, Sign, Wait, Waiting};
 pub use wire_form::WireForm;
 pub use writes::Writes;

@@ -32,6 +32,7 @@ const SAMPLES: &[(&str, &str)] = &[
     ("made", "volatile: true, inferred: undo"),
     ("code", "write_only: true, version: code_version"),
     ("code", "sensitive: true, kept_by: mask"),
+    ("code", "as: {low: L, high: H}"),
     ("code", "const: fixed, hide: true"),
     ("steps", "order: ignore, own: listed"),
     ("roles", "order: ignore"),

@@ -29,6 +29,7 @@ pub use overlay::apply as overlay;
 pub use schema::composition::all_of::Contradiction;
 pub use schema::composition::union::{Branch, Choice, Whole};
 pub use schema::keyword::relation::Relation;
+pub use schema::keyword::value_labels::{Labels, listed_labels};
 pub use schema::scalar::Scalars;
 pub use schema::{Additional, Object, Property, Schema, Shape};
 

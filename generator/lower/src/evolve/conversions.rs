@@ -1,10 +1,11 @@
 //! Finds the values that two versions of a resource convert differently, by an expression, a hook or a table under `as`.
 //!
 //! If such a value also changes its type, `gen` cannot know what a stored value becomes: `"a,b"` may be `["a", "b"]`.
+//! Only the names of an enum can be translated, since each stands for one value of the API.
 
-use crate::model::{Attribute, Direction, Expression, Resource, WireForm};
+use crate::model::{Attribute, Direction, Expression, Kind, Migration, Resource, WireForm};
 use serde_json::Value;
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 /// Whether the expressions and hooks that can change any value of a response differ.
 pub(super) fn differ_for_object(old: &Resource, new: &Resource) -> bool {
@@ -33,6 +34,53 @@ pub(super) fn differ_for_attribute(old: &Attribute, new: &Attribute) -> bool {
         (expressions, tables)
     });
     old != new
+}
+
+/// The steps for an enum at `path` that gains, loses or changes its names. `None` if anything else differs too.
+pub(super) fn translation(old: &Attribute, new: &Attribute, path: &str) -> Option<Vec<Migration>> {
+    let (before, after) = (old.value_names(), new.value_names());
+    let is_plain = |attribute: &Attribute| {
+        let has_table = attribute.encodings().iter().flatten().any(translates);
+        !attribute.has_expression() && (attribute.value_names().is_some() || !has_table)
+    };
+    if before == after || !is_plain(old) || !is_plain(new) || !have_one_shape(&old.kind, &new.kind)
+    {
+        return None;
+    }
+    let (before, after) = (before.unwrap_or_default(), after.unwrap_or_default());
+    let mut values = BTreeMap::new();
+    // One more name needs no new schema version: the stored digits are still sent, and a refresh replaces them.
+    if before.rows().is_empty() {
+        for (name, _) in after.rows().iter().filter(|(_, value)| !value.is_null()) {
+            values.insert(after.value_of(name).to_owned(), name.clone());
+        }
+    }
+    for (name, _) in before.rows().iter().filter(|(_, value)| !value.is_null()) {
+        values.insert(
+            name.clone(),
+            after.name_of(before.value_of(name)).to_owned(),
+        );
+    }
+    values.retain(|from, to| from != to);
+    let path = path.to_owned();
+    let conversion = match new.kind.innermost() {
+        Kind::Integer => Some(Migration::ToInteger(path.clone())),
+        Kind::Number => Some(Migration::ToNumber(path.clone())),
+        Kind::Boolean => Some(Migration::ToBoolean(path.clone())),
+        _ => None,
+    };
+    let changes = !values.is_empty() || !old.kind.innermost().is_text();
+    let translation = changes.then_some(Migration::Translate { path, values });
+    Some(translation.into_iter().chain(conversion).collect())
+}
+
+/// Whether both are scalars, or have them in collections that a state stores alike.
+fn have_one_shape(old: &Kind, new: &Kind) -> bool {
+    match (old, new) {
+        (Kind::List(old) | Kind::Set(old), Kind::List(new) | Kind::Set(new))
+        | (Kind::Map(old), Kind::Map(new)) => have_one_shape(old, new),
+        _ => old.is_scalar() && new.is_scalar(),
+    }
 }
 
 /// Whether a wire form is a table that does more than a `convert` step.

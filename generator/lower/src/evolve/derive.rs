@@ -9,6 +9,7 @@ use crate::model::{
     Attribute, Attributes, Fact, Kind, Migration, Presence, Resource, Returned, Sent,
 };
 use std::collections::BTreeSet;
+use std::mem::discriminant;
 
 /// Prefix of the temporary name that a value has while two attributes swap names.
 pub(super) const PARKED: &str = "_renaming_";
@@ -170,10 +171,18 @@ impl Derived {
             let outer = (self.in_unreturned, self.in_converted);
             self.in_unreturned |= old.returned == Returned::Never;
             let (to, from) = (format!("{new_at}{to}"), format!("{old_at}{from}"));
-            self.in_converted |= conversions::differ_for_attribute(old, new)
-                || self.with_other_hooks.contains(&from)
-                || self.with_other_hooks.contains(&to);
-            self.attribute(old, new, &to, &from);
+            self.in_converted |=
+                self.with_other_hooks.contains(&from) || self.with_other_hooks.contains(&to);
+            match conversions::translation(old, new, &to) {
+                Some(steps) if !self.in_converted => {
+                    self.steps.extend(steps);
+                    self.retyped |= discriminant(&old.kind) != discriminant(&new.kind);
+                }
+                _ => {
+                    self.in_converted |= conversions::differ_for_attribute(old, new);
+                    self.attribute(old, new, &to, &from);
+                }
+            }
             (self.in_unreturned, self.in_converted) = outer;
         }
     }

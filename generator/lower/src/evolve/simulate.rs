@@ -50,7 +50,7 @@ pub(super) fn apply_step(attributes: &Attributes, step: &Migration) -> Result<At
             Kind::List(element) | Kind::Set(element) => *kind = *element,
             other => return Err(format!("its type is {}, not a list", type_name(&other))),
         },
-        Migration::ToString(_) => convert(kind, Kind::String)?,
+        Migration::ToString(_) | Migration::Translate { .. } => convert(kind, Kind::String)?,
         Migration::ToInteger(_) => convert(kind, Kind::Integer)?,
         Migration::ToNumber(_) => convert(kind, Kind::Number)?,
         Migration::ToBoolean(_) => convert(kind, Kind::Boolean)?,

@@ -156,16 +156,17 @@ impl<'a> Check<'a> {
     }
 
     fn takes(&self, body: &Body, attribute: &Attribute) -> bool {
+        let kind = attribute.api_kind();
         let fits = |kind| body.fits(self.api, kind, self.role == Role::Read);
         match self.role {
             // The provider reads any scalar into a string.
             Role::Read => {
-                fits(&attribute.kind)
+                fits(&kind)
                     || attribute.kind == Kind::String
                         && (fits(&Kind::Number) || fits(&Kind::Boolean))
             }
             _ => {
-                (attribute.presence == Presence::Constant || fits(&attribute.kind))
+                (attribute.presence == Presence::Constant || fits(&kind))
                     && !refuses(self.api, body, attribute)
             }
         }
@@ -267,9 +268,11 @@ fn refuses(api: &Api, body: &Body, attribute: &Attribute) -> bool {
         Literal::String(text) => Some(text),
         _ => None,
     });
-    offered.chain(default).any(|text| {
-        !listed.contains(&Literal::String(text.clone()))
-            && !listed.contains(&Literal::Number(text.clone()))
+    let names = attribute.value_names().unwrap_or_default();
+    offered.chain(default).any(|name| {
+        let text = names.value_of(name);
+        !listed.contains(&Literal::String(text.to_owned()))
+            && !listed.contains(&Literal::Number(text.to_owned()))
             && !text
                 .parse()
                 .is_ok_and(|flag| listed.contains(&Literal::Boolean(flag)))

@@ -122,3 +122,6 @@ pub const FLAG_PREFIXES: [&str; 3] = ["is_", "has_", "enable_"];
 
 /// The values that frameworks accept for a boolean.
 pub const BOOLEAN_SPELLINGS: &str = "0 1 f false n no off on t true y yes";
+
+/// Words that show that the label of a number is a sentence or a quantity, and no name.
+pub const SENTENCE_WORDS: &str = "a an are if is means one that the this when which will";

@@ -280,6 +280,7 @@ pub fn on_attribute(attribute: &Attribute, aspect: Aspect) -> bool {
         Aspect::Example => &[&SettingsKey::Example],
         Aspect::Existence => &[&AttributeKey::Undocumented],
         Aspect::Values => &[
+            &AttributeKey::As,
             &SettingsKey::Equal,
             &AttributeKey::From,
             &SettingsKey::Type,

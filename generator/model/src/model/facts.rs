@@ -51,6 +51,10 @@ facts! {
     NeededByVariant = NEEDED => "the first variant of the create request requires it",
     Json = "kind.json",
     AnyValue = "kind.json" => "the schema allows any value",
+    /// It carries the document's name for each number of an enum.
+    DocumentedNames = "kind.documented_names",
+    /// Users write those names. The lock keeps them.
+    NamedValues = "kind.named_values",
     /// No body has the attribute; it exists to fill a path.
     PathParameter = "attribute.path_parameter",
     /// It carries the pattern of the path parameter that the attribute fills.

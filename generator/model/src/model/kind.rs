@@ -69,6 +69,15 @@ impl Kind {
         }
     }
 
+    pub fn innermost_mut(&mut self) -> &mut Kind {
+        match self {
+            Kind::List(element) | Kind::Set(element) | Kind::Map(element) => {
+                element.innermost_mut()
+            }
+            kind => kind,
+        }
+    }
+
     /// The attributes of the object, or of the objects in a list, set or map.
     pub fn object(&self) -> Option<&Attributes> {
         match self {

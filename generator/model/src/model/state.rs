@@ -78,6 +78,11 @@ pub enum Migration {
     ToInteger(String),
     ToNumber(String),
     ToBoolean(String),
+    /// Each scalar becomes the string that `values` has for its text, or else that text. It is always derived.
+    Translate {
+        path: String,
+        values: BTreeMap<String, String>,
+    },
     /// A list of objects becomes a map by their member `key`. It is always derived.
     ToMap {
         path: String,
@@ -101,6 +106,7 @@ impl Migration {
             | Self::ToInteger(path)
             | Self::ToNumber(path)
             | Self::ToBoolean(path)
+            | Self::Translate { path, .. }
             | Self::ToMap { path, .. }
             | Self::ToList { path, .. } => path,
         }

@@ -337,6 +337,10 @@ fn places(address: &str, attribute: &Attribute) -> Vec<String> {
     } else if has_place && fold(&attribute.wire) != fold(name) {
         details.push(format!("API property {}", word(&attribute.wire)));
     }
+    if let Some(names) = attribute.value_names() {
+        details.push(format!("in the API {}", encoding(&names.to_form())));
+        return details;
+    }
     let [read, sent] = attribute.encodings();
     details.extend(sent.map(|form| format!("sent as {}", encoding(&form))));
     details.extend(read.as_ref().map(decoding));

@@ -348,6 +348,10 @@ fn returned_values(attribute: &Attribute, sightings: &[Sighting<'_>]) -> Option<
         .filter(|sighting| !sighting.message.role.is_request());
     let mut values =
         BTreeSet::from_iter(responses.flat_map(|sighting| bodies::values(&sighting.body)));
+    if let Some(names) = attribute.value_names() {
+        // The row shows the table.
+        values.retain(|value| names.name_of(value) == value.as_str() && !names.has_name(value));
+    }
     let mut verb = "the API returns one of";
     for validator in &attribute.validators {
         if let Validator::OneOf(allowed) = validator

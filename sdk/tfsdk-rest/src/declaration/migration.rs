@@ -22,6 +22,8 @@ pub enum Migration {
     ToNumber(&'static str),
     /// Converts to a boolean.
     ToBoolean(&'static str),
+    /// Converts a value, or each value of a collection, to the string that is paired with its text, or else to that text.
+    Translate(&'static str, &'static [(&'static str, &'static str)]),
     /// Turns a list of objects into a map by one of their members: path, member.
     ToMap(&'static str, &'static str),
     /// Turns such a map back into a list, in which the member is a string.

@@ -51,7 +51,7 @@ pub(crate) use decode::{
 pub(crate) use defaults::{configured, literal_value, with_defaults};
 pub(crate) use equality::{
     View, canonical, canonical_for, enum_members, equal, equal_for, identifying, is_empty,
-    is_empty_for, is_zero, is_zero_for, of_elements,
+    is_empty_for, is_zero, is_zero_for, is_zero_in_api, of_elements,
 };
 pub(crate) use pairing::{pair, resembles};
 pub(crate) use parse::{of_kind, typed};

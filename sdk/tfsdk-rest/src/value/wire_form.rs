@@ -25,13 +25,38 @@ pub(crate) fn encode(attribute: &Attribute, value: Json) -> Option<Json> {
         }
         ("uppercase", Json::String(text)) => Json::String(text.to_uppercase()),
         ("lowercase", Json::String(text)) => Json::String(text.to_lowercase()),
-        (_, scalar) => {
-            let mut rows = table.iter();
-            let row = rows.find(|(natural, _)| is_same(natural, &scalar));
-            row.map_or(scalar, |(_, wire)| wire.clone())
-        }
+        (_, scalar) => api_value(&table, scalar),
     });
     (!encoded.is_null()).then_some(encoded)
+}
+
+/// The API's value for `scalar`. A number without a name, which a newer server has added, is `"9"` in the state, and
+/// goes back as `9`.
+fn api_value(table: &[(Json, Json)], scalar: Json) -> Json {
+    if let Some((_, wire)) = table.iter().find(|(natural, _)| is_same(natural, &scalar)) {
+        return wire.clone();
+    }
+    let sent = table.iter().filter(|(_, wire)| !wire.is_null());
+    let mut are_numbers = sent
+        .map(|(_, wire)| matches!(wire, Json::Number(_)))
+        .peekable();
+    let names_numbers = are_numbers.peek().is_some() && are_numbers.all(|is_number| is_number);
+    match scalar {
+        Json::String(text) if names_numbers => {
+            Number::parse(&text).map_or(Json::String(text), Json::Number)
+        }
+        scalar => scalar,
+    }
+}
+
+/// Whether `name` stands for 0, which many servers omit from responses.
+pub(crate) fn is_name_of_zero(attribute: &Attribute, name: &str) -> bool {
+    let Some(form) = pointer::split_wire_form(attribute.wire.in_response()).1 else {
+        return false;
+    };
+    table(form).iter().any(|(natural, wire)| {
+        natural.as_str() == Some(name) && matches!(wire, Json::Number(number) if number.is_zero())
+    })
 }
 
 /// Converts a response value to Terraform's spelling. Decoding converts between scalar types anyway.
@@ -116,7 +141,17 @@ mod tests {
             attribute.read_and_sent_at(places)
         }
         const MODE: Attribute = string("a").validate(&[Validator::OneOf(&["readOnly"])]);
-        const CASES: [(Attribute, &str, Option<&str>); 8] = [
+        const CASES: [(Attribute, &str, Option<&str>); 10] = [
+            (
+                both(list("a", &STRING), &[r#"/a/{as [["slow",1]]}"#; 2]),
+                r#"["slow","9"]"#,
+                Some("[1,9]"),
+            ),
+            (
+                both(string("a"), &[r#"/a/{as [["slow","S"]]}"#; 2]),
+                r#""9""#,
+                Some(r#""9""#),
+            ),
             (
                 both(boolean("a"), &["/a/{as number}"; 2]),
                 "true",

@@ -44,7 +44,7 @@ pub fn operation(method: Method, path: &str) -> Operation {
 
 /// Several import formats, an identity, a former name and every migration.
 pub fn state(text: &str) -> State {
-    let steps: [fn(String) -> Migration; 8] = [
+    let steps: [fn(String) -> Migration; 9] = [
         |to| Migration::Move {
             from: "old".to_owned(),
             to,
@@ -56,6 +56,10 @@ pub fn state(text: &str) -> State {
         Migration::ToInteger,
         Migration::ToNumber,
         Migration::ToBoolean,
+        |path| Migration::Translate {
+            path,
+            values: [("1".to_owned(), "slow".to_owned())].into(),
+        },
     ];
     State {
         blocks: Default::default(),

@@ -43,6 +43,14 @@ fn migration(step: &Migration) -> Expression {
         Migration::ToList { path, key } => {
             return call("Migration::ToList", [string(path), string(key)]);
         }
+        Migration::Translate { path, values } => {
+            let rows = values.iter();
+            let rows = rows.map(|(from, to)| tuple([string(from), string(to)]));
+            return call(
+                "Migration::Translate",
+                [string(path), slice(rows.collect())],
+            );
+        }
         Migration::Drop(_) => "Migration::Drop",
         Migration::Wrap(_) => "Migration::Wrap",
         Migration::Unwrap(_) => "Migration::Unwrap",

@@ -1,4 +1,4 @@
-//! Parses an attribute's `from` and `to` in the mapping: its path and representation in responses and requests.
+//! Parses an attribute's `from`, `to` and `as` in the mapping: its path and representation in responses and requests.
 
 use super::AttributeMapping;
 use crate::mapping::keys;
@@ -21,21 +21,36 @@ impl Reader<'_> {
                     self.reject(at, tree, "an object with either `as` or `jq`");
                 }
                 Key::Jq => self.expression(value, &place),
-                Key::As if wire_form(value).is_some() => {}
-                Key::As => self.reject(
-                    &place,
-                    value,
-                    "`string`, `number`, `uppercase`, `lowercase`, or a map from \
-                    Terraform's values to distinct scalars of the API",
-                ),
+                Key::As => self.check_wire_form(value, &place),
             }
         }
         path
     }
+
+    /// Checks the value of an `as`.
+    pub(crate) fn check_wire_form(&mut self, tree: &Tree, at: &Position) {
+        if wire_form(tree).is_none() {
+            let wanted = "`string`, `number`, `uppercase`, `lowercase`, or a map from Terraform's \
+                values to distinct scalars of the API; to name the values of an enum, give each \
+                name its own value, as in `{slow: 1, fast: 2}`";
+            self.reject(at, tree, wanted);
+        }
+    }
 }
 
 impl AttributeMapping {
-    /// The representations (`as`) in responses and in requests. The keys of a value table are always strings.
+    /// The entry's own `as`, which is for both directions.
+    pub fn shared_form(&self) -> Option<WireForm> {
+        let (_, form) = self.written.iter().find(|(name, _)| **name == *"as")?;
+        wire_form(form)
+    }
+
+    /// Whether it has any `as`.
+    pub fn has_wire_form(&self) -> bool {
+        self.shared_form().is_some() || self.wire_forms().iter().any(Option::is_some)
+    }
+
+    /// The `as` under `from` and under `to`. The keys of a value table are always strings.
     pub fn wire_forms(&self) -> [Option<WireForm>; 2] {
         ["from", "to"].map(|key| {
             let (_, wire) = self.written.iter().find(|(name, _)| **name == *key)?;

@@ -265,6 +265,12 @@ resources:
     attributes:
       owner_id: {from: owner.id, to: ownerId}
 ---
+# Users write the names of an enum, and the API has its numbers.
+resources:
+  widget:
+    attributes:
+      speed: {as: {slow: 1, fast: 2}}
+---
 # A boolean is sent as 0 or 1 and returned as a word. Responses omit the tier `free`.
 resources:
   widget:

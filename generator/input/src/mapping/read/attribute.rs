@@ -41,6 +41,7 @@ impl Reader<'_> {
                 Key::RenameFrom => attribute.from = self.text(value, &place),
                 Key::From => attribute.from = self.wire(value, &place),
                 Key::To => attribute.to = self.wire(value, &place),
+                Key::As => self.check_wire_form(value, &place),
                 Key::Rename => attribute.rename = self.text(value, &place),
                 Key::Block => attribute.block = self.nesting(value, &place),
                 Key::Own => attribute.own_listed = self.own_listed(value, &place),

@@ -63,14 +63,17 @@ pub const KEPT: [&str; 31] = [
 ];
 
 /// Those that are read elsewhere, and not kept with a schema.
-pub const OTHERS: [&str; 12] = [
+pub const OTHERS: [&str; 15] = [
     "x-enum-descriptions",
+    "x-enum-names",
+    "x-enum-varnames",
     "x-enumDescriptions",
     "x-kubernetes-list-map-keys",
     "x-ms-skip-url-encoding",
     "x-speakeasy-conflicts-with",
     "x-speakeasy-entity-operation",
     "x-speakeasy-enum-descriptions",
+    "x-speakeasy-enums",
     "x-speakeasy-match",
     "x-speakeasy-required-with",
     "x-speakeasy-xor-with",
@@ -79,8 +82,7 @@ pub const OTHERS: [&str; 12] = [
 ];
 
 /// Those ignored silently as irrelevant to a provider: names for client code, examples, and release markers.
-pub const MEANINGLESS: [&str; 49] = [
-    "x-enum-varnames",
+pub const MEANINGLESS: [&str; 47] = [
     "x-kubernetes-action",
     "x-kubernetes-group-version-kind",
     "x-kubernetes-map-type",
@@ -106,7 +108,6 @@ pub const MEANINGLESS: [&str; 49] = [
     "x-ms-visibility",
     "x-speakeasy-docs",
     "x-speakeasy-enum-format",
-    "x-speakeasy-enums",
     "x-speakeasy-errors",
     "x-speakeasy-example",
     "x-speakeasy-extension-rewrite",

@@ -3,6 +3,7 @@
 //! | Question | Modules |
 //! | --- | --- |
 //! | Which values may a scalar have? | `bounds`, `enumeration` |
+//! | What are the numbers of an enum called? | `value_labels` |
 //! | Which members does an object or an array have? | `properties`, `members` |
 //! | Which properties are required, alone or together? | `required`, `relation` |
 //! | What do the keywords beside a `$ref` change? | `ref_siblings` |
@@ -19,3 +20,4 @@ pub(crate) mod relation;
 pub(crate) mod required;
 pub(crate) mod unchecked;
 pub(crate) mod unsatisfiable;
+pub(crate) mod value_labels;

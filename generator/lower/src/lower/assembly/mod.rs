@@ -141,6 +141,7 @@ pub(super) fn add_types(
         sink,
     );
     if names.is_some() {
+        locked::value_names::in_other_types(locked, provider);
         return braces::respell(provider, mapping);
     }
     if let Some(inferred) = inferred.filter(|_| !overruled.is_empty()) {
@@ -159,6 +160,7 @@ pub(super) fn add_types(
     braces::report(mapping, provider, sink);
     path_defaults::others(provider, &mapping.provider);
     suspicion::hide_in_invocations(context, provider);
+    locked::value_names::in_other_types(locked, provider);
     locked::data_source::keep(
         context,
         locked,
@@ -167,6 +169,7 @@ pub(super) fn add_types(
         provider,
     );
     locked::invocation::keep(context, locked, provider);
+    locked::value_names::offer(locked, provider);
     needed_parameters::add_polls(context, provider);
     locked::record(context, &proposals, provider);
     expressions::report(context, provider, sink);

@@ -5,8 +5,8 @@ use super::corrections::retyped;
 use super::presence::{self, Decided, Facts};
 use super::scope::Scope;
 use super::{
-    construct, delimited_patterns, equality, examples, extensions, kind, labelled_enum,
-    likely_secrets, schema_warnings, server_default, spelled_boolean, unordered,
+    construct, delimited_patterns, documented_names, equality, examples, extensions, kind,
+    labelled_enum, likely_secrets, schema_warnings, server_default, spelled_boolean, unordered,
 };
 use crate::lower::field::per_body::Shapes;
 use crate::lower::field::usage::Usage;
@@ -77,6 +77,7 @@ pub fn lower(
         default_fault,
     };
     let decided = presence::decide(&typed.facts());
+    let shapes = typed.usage.shapes.clone();
     let mut attribute = typed
         .constant(&decided)
         .unwrap_or_else(|| typed.attribute(decided));
@@ -84,6 +85,7 @@ pub fn lower(
         labelled_enum::reset(api, field, parent, name, &mut attribute);
     }
     delimited_patterns::correct(&mut attribute);
+    documented_names::record(api, shapes.all(), name, &mut attribute);
     extensions::apply(api, documented, &mut attribute);
     super::listed_secrets::hide(api, documented, owner, &mut attribute);
     attribute.sensitive |= mapped_type.is_some_and(|mapped_type| mapped_type.has_secret);

@@ -9,7 +9,7 @@
 //! | How is the tree of attributes walked? | `tree`, `object`, `from_field`, `scope`, `cache`, `budget` |
 //! | What does the mapping change before an attribute exists? | `corrections`, `placement`, `relocated`, `tree_overrides`, `max_depth` |
 //! | Which schemas are corrected by a rule? | `required_tags`, `spelled_boolean`, `delimited_patterns` |
-//! | Which type does an attribute have? | `kind`, `variants`, `additional_properties` |
+//! | Which type does an attribute have? | `kind`, `documented_names`, `variants`, `additional_properties` |
 //! | Is it required, optional or computed, and what does removing it do? | `presence`, `settings`, `labelled_enum`, `required_in_tests` |
 //! | When are two values equal? | `equality`, `unordered` |
 //! | Is it a secret? | `listed_secrets`, `likely_secrets` |
@@ -29,6 +29,7 @@ pub mod construct;
 mod contradiction;
 pub mod corrections;
 mod delimited_patterns;
+pub mod documented_names;
 pub mod equality;
 pub mod examples;
 pub mod extensions;

@@ -84,8 +84,7 @@ impl TreeOverrides {
             *from = entry.from.clone().or(from.take());
             *to = entry.to.clone().or(to.take());
         }
-        let has_conversion =
-            entry.has_expression() || entry.wire_forms().iter().any(Option::is_some);
+        let has_conversion = entry.has_expression() || entry.has_wire_form();
         let keeps_inferred = decided::keeps_inferred(entry);
         for (addresses, applies) in [
             (&mut self.keeps_inferred, keeps_inferred),

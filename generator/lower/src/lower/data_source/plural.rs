@@ -87,7 +87,7 @@ pub fn add(
     };
     context
         .rules
-        .hide_arguments(&[&proposal.name, &name], with_rules.entry, &mut source);
+        .apply_to_arguments(&[&proposal.name, &name], with_rules.entry, &mut source);
     suspicion::hide_in_data_source(subject, &name, &mut source, resource);
     context.share(&mut source.attributes);
     provider.data_sources.entry(type_name).or_insert(source);

@@ -94,7 +94,7 @@ pub fn add(
     };
     context
         .rules
-        .hide_arguments(&[name], with_rules.entry, &mut source);
+        .apply_to_arguments(&[name], with_rules.entry, &mut source);
     suspicion::hide_in_data_source(subject, name, &mut source, None);
     context.share(&mut source.attributes);
     provider.data_sources.insert(type_name, source);

@@ -234,7 +234,7 @@ impl<'a> Place<'a> {
 
     /// Whether the attribute still works here: a request accepts one that is sent, and a response returns any other.
     pub fn allows(&self, attribute: &Attribute) -> bool {
-        let kind = &attribute.kind;
+        let kind = &attribute.api_kind();
         if !is_sent(attribute) {
             return self.returns(kind) || response_returns(self.api, &self.created, kind);
         }

@@ -1,8 +1,8 @@
 //! Converts one OpenAPI parameter into an attribute, and into the request argument that sends it.
 
 use crate::diagnostic::{Code, Diagnostic};
-use crate::lower::attribute::kind;
 use crate::lower::attribute::scope::Scope;
+use crate::lower::attribute::{documented_names, kind};
 use crate::lower::field::per_body::Shapes;
 use crate::lower::field::secrets;
 use crate::lower::schema::{description, validators, values};
@@ -149,7 +149,7 @@ pub fn attribute(
         .into_iter()
         .map(str::trim)
         .find(|text| !text.is_empty());
-    Attribute {
+    let mut attribute = Attribute {
         wire: parameter.name.clone(),
         presence,
         sent: Sent::Never,
@@ -170,7 +170,9 @@ pub fn attribute(
         reasons: reason.into_iter().collect(),
         kind,
         ..Attribute::default()
-    }
+    };
+    documented_names::record(api, schema.iter(), name, &mut attribute);
+    attribute
 }
 
 /// Replaces JSON and mixed scalar types with strings, since a parameter is sent as text anyway.

@@ -5,6 +5,7 @@ use super::Entries;
 use super::constraints;
 use super::keyed_map;
 use super::retype::{self, Around, retype};
+use super::{value_names, value_table};
 use crate::diagnostic::{Code, Diagnostic, Sink};
 use crate::infer;
 use crate::lower::attribute::tree_overrides::TreeOverrides;
@@ -26,6 +27,15 @@ pub fn apply(attributes: &mut AttributeMap, resource: &str, entries: &Entries, s
             warn_if_required(attributes, (resource, address), &entry.position, sink);
         }
         warn_of_computed_members(attributes, (resource, address), entry, sink);
+        if let Some(attribute) = attributes.find(address) {
+            if let Some(error) = value_table::error(attribute, entry, (resource, address)) {
+                sink.push(error);
+                continue;
+            }
+            if let Some(warning) = value_table::warning(attribute, entry, (resource, address)) {
+                sink.push(warning);
+            }
+        }
         match apply_at(attributes, &segments, entry, Around::Object) {
             Ok(()) => {}
             Err(Refusal::NoType(why)) => sink.push(
@@ -198,6 +208,8 @@ fn change(
         return Err(Refusal::NoKey(Box::new(attribute.clone())));
     }
     super::expression::forget_documented_values(attribute, entry);
+    value_names::apply(attribute, entry);
+    let validator_of_table = value_names::validator_of_table(attribute, entry);
     // Validators go first, because the value of `const` must pass the mapping's validators and not the replaced ones.
     constraints::validate(attribute, entry);
     super::settings::set(attribute, entry);
@@ -213,6 +225,7 @@ fn change(
         constraints::validate(attribute, entry);
     }
     super::wire_form::apply(attribute, entry).map_err(|(key, why)| Refusal::Misfit(key, why))?;
+    attribute.validators.extend(validator_of_table);
     super::expression::apply(attribute, entry).map_err(|(key, why)| Refusal::Misfit(key, why))?;
     if let Some(equality) = &entry.equality {
         equality::set(attribute, equality);

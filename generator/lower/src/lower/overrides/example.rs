@@ -1,5 +1,6 @@
 //! Reads the mapping's `example` of an attribute.
 
+use super::value_names;
 use crate::lower::schema::values::literal;
 use crate::mapping::AttributeMapping;
 use crate::model::{Attribute, Kind, Literal};
@@ -24,6 +25,16 @@ pub fn stated(
     }
     if attribute.kind.object().is_some() {
         return Err("the example of an object is built from those of its members");
+    }
+    // The attribute gets the document's names for its numbers only later.
+    if let Some(names) = value_names::documented(attribute)
+        && value_names::has_numbers(attribute)
+    {
+        let mut named = attribute.clone();
+        value_names::rename(&mut named, &names);
+        if let Ok(example) = stated(entry, &named) {
+            return Ok(example);
+        }
     }
     if attribute.kind == Kind::String && matches!(value, Tree::Number(_)) {
         return Err("it is a string, so the value needs quotes");

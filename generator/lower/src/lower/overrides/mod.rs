@@ -5,7 +5,7 @@
 //! | Which entry applies to an attribute, directly or by a pattern? | `entry`, `rules` |
 //! | What is it called, and which type does it have? | `renaming`, `retype`, `keyed_map`, `layout` |
 //! | Who sets it, and how is it planned and validated? | `settings`, `constraints`, `canonical_form`, `ownership` |
-//! | How is its value converted for the API? | `wire_form`, `expression` |
+//! | How is its value converted for the API? | `wire_form`, `value_names`, `value_table`, `expression` |
 //! | How do secrets stay hidden, and when are they sent again? | `secrets`, `write_only_version` |
 //! | What does its page show? | `documentation`, `example` |
 //! | Which attribute does a `wait` or an `etag` name? | `attribute_paths` |
@@ -27,6 +27,8 @@ pub mod retype;
 pub mod rules;
 pub mod secrets;
 pub mod settings;
+pub mod value_names;
+mod value_table;
 mod wire_form;
 pub mod write_only_version;
 

@@ -1,5 +1,5 @@
 //! Applies *wire forms*: conversions between an attribute's Terraform value and its JSON value, such as a boolean sent
-//! as `0` or `1`. They come from `as` under `from` and `to` in the mapping, or are implied by `type` and `default`.
+//! as `0` or `1`. They come from `as` in the mapping, or are implied by `type` and `default`.
 
 use crate::mapping::{AttributeMapping, Primitive, Typed};
 use crate::model::{
@@ -26,7 +26,7 @@ pub fn convert(attribute: &mut Attribute, entry: &AttributeMapping) -> bool {
         Some(Typed::Single(Primitive::Number)) => Kind::Number,
         _ => return false,
     };
-    let has_wire_form = entry.wire_forms().iter().any(Option::is_some);
+    let has_wire_form = entry.has_wire_form();
     let flags = || WireForm::Values(vec![(0.into(), false.into()), (1.into(), true.into())]);
     let forms = match (&attribute.kind, &to) {
         _ if entry.typed_by_rule && !has_wire_form => return false,
@@ -81,15 +81,34 @@ pub fn apply(
     if read.is_some() && entry.returned.is_none() && !attribute.write_only {
         attribute.returned = Returned::Always;
     }
+    // The entry's own `as` is for each direction that has none under `from` or `to`.
+    let shared = shared_form(attribute, entry).map_err(|why| ("as", why))?;
+    let (read, sent) = (read.or_else(|| shared.clone()), sent.or(shared));
     if let Some(form) = sent.as_ref().or(read
         .as_ref()
         .filter(|_| attribute.presence == Presence::Computed))
     {
         respell(attribute, form, entry);
     }
-    let read = read.or_else(|| omitted_default(attribute, entry));
+    let read = match read {
+        None if attribute.value_names().is_none() => omitted_default(attribute, entry),
+        read => read,
+    };
     attribute.set_encodings([read, sent]);
     Ok(())
+}
+
+/// The entry's own `as`, unless it is a table of names, which `value_names` has applied.
+fn shared_form(
+    attribute: &Attribute,
+    entry: &AttributeMapping,
+) -> Result<Option<WireForm>, &'static str> {
+    match entry.shared_form() {
+        None => Ok(None),
+        Some(_) if !fits(attribute) => Err("it needs a scalar, or a collection of scalars"),
+        Some(_) if super::value_names::stated(attribute, entry).is_some() => Ok(None),
+        Some(form) => typed(form, attribute.kind.innermost()).map(Some),
+    }
 }
 
 /// Converts the keys of a value table in `form` to the attribute's type, `kind`.

@@ -4,6 +4,7 @@
 use super::example_value::at;
 use crate::infer::json_pointer;
 use crate::lower::locked::{Body, Index, is_sent, request_location};
+use crate::lower::overrides::value_names::respelled_json;
 use crate::lower::schema::values;
 use crate::model::data::RequestExample;
 use crate::model::{Attribute, AttributeMap, Fact, Kind, Presence, Provider, Reason, Resource};
@@ -116,6 +117,11 @@ fn value(attribute: &Attribute, example: &Tree) -> Option<Json> {
             .take(MOST_ELEMENTS)
             .map(|one| of_object(members, one))
             .collect(),
+        (_, None, _) if let Some(names) = attribute.value_names() => {
+            let spelling = |value: &str| names.name_of(value).to_owned();
+            values::literal(example, &attribute.api_kind())?;
+            Some(respelled_json(example.to_value(), &spelling))
+        }
         (kind, None, _) if values::literal(example, kind).is_some() => {
             match example.in_order().to_json() {
                 text if text.len() > LONGEST => Some(Json::Null),

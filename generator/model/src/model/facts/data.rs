@@ -67,6 +67,10 @@ pub struct InferredName<'a> {
 #[derive(Debug, PartialEq)]
 pub struct VendorExtension<'a>(pub &'a str);
 
+/// Each number of an enum, in digits, with the name that the document gives it.
+#[derive(Debug, PartialEq)]
+pub struct DocumentedNames<'a>(pub Vec<(&'a str, &'a str)>);
+
 /// The mapping entry that states the operations which the simulated search has found.
 #[derive(Debug, PartialEq)]
 pub struct Paired(pub Json);

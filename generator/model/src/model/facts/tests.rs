@@ -1,8 +1,9 @@
 //! Pins the texts in which released models store data.
 
 use super::data::{
-    EntryDigests, ImportExample, InferredName, MappedByRule, MappedEntry, MappedReference, Noun,
-    PageText, Paired, PathPattern, RefersTo, RequestExample, SplitVariant, VendorExtension,
+    DocumentedNames, EntryDigests, ImportExample, InferredName, MappedByRule, MappedEntry,
+    MappedReference, Noun, PageText, Paired, PathPattern, RefersTo, RequestExample, SplitVariant,
+    VendorExtension,
 };
 use crate::model::{Attribute, Page, Reason, Resource};
 use serde_json::json;
@@ -28,6 +29,14 @@ fn attribute(reasons: Vec<Reason>) -> Attribute {
         reasons: reasons.into(),
         ..serde_yaml::from_str("{wire: a, kind: string, presence: optional}").unwrap()
     }
+}
+
+#[test]
+fn names_of_values() {
+    pin!(
+        DocumentedNames(vec![("1", "slow"), ("-2", "very_fast")]),
+        "kind.documented_names: in the document, `1` is `slow`, `-2` is `very_fast`"
+    );
 }
 
 #[test]

@@ -3,8 +3,9 @@
 //! Released models have these sentences, so they are a stored format. Do not reword them: `tests` pins each.
 
 use super::data::{
-    EntryDigests, ImportExample, InferredName, MappedByRule, MappedEntry, MappedReference, Noun,
-    PageText, Paired, PathPattern, RefersTo, RequestExample, SplitVariant, VendorExtension,
+    DocumentedNames, EntryDigests, ImportExample, InferredName, MappedByRule, MappedEntry,
+    MappedReference, Noun, PageText, Paired, PathPattern, RefersTo, RequestExample, SplitVariant,
+    VendorExtension,
 };
 use super::{Fact, Topic};
 use crate::model::Reason;
@@ -163,6 +164,22 @@ impl<'a> Stored<'a> for VendorExtension<'a> {
     fn read(reason: &'a Reason) -> Option<Self> {
         let name = (reason.rule == "extension").then(|| reason.names().next())??;
         (*reason == Self(name).write()).then_some(Self(name))
+    }
+}
+
+impl<'a> Stored<'a> for DocumentedNames<'a> {
+    fn write(self) -> Reason {
+        let rows = self.0.iter();
+        let rows: Vec<_> = rows
+            .map(|(digits, name)| format!("`{digits}` is `{name}`"))
+            .collect();
+        Fact::DocumentedNames.because(format!("in the document, {}", rows.join(", ")))
+    }
+
+    fn read(reason: &'a Reason) -> Option<Self> {
+        let mut names = reason.names_of(Fact::DocumentedNames)?;
+        let rows = std::iter::from_fn(|| names.next().zip(names.next()));
+        Some(Self(rows.collect()))
     }
 }
 

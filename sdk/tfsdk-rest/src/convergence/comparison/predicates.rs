@@ -12,7 +12,9 @@ use super::node::{Node, Step};
 use crate::declaration::{Equality, Kind, Presence};
 use crate::value::followers::is_link_of_reference;
 use crate::value::secrets::mask;
-use crate::value::{View, elements, equal, holds_secrets, is_empty, is_zero, member, variant};
+use crate::value::{
+    View, elements, equal, holds_secrets, is_empty, is_zero_in_api, member, variant,
+};
 use tfsdk::Value;
 
 impl Node<'_> {
@@ -28,7 +30,7 @@ impl Node<'_> {
 
     /// Like [`Self::is_empty`], but also for `false` and 0.
     pub(super) fn is_zero(&self, value: &Value) -> bool {
-        is_zero(value) && !self.has_tag(value)
+        is_zero_in_api(self.attribute, value) && !self.has_tag(value)
     }
 
     /// Whether `value` is or has a variant with a *tag* (a discriminator). `{"type": "cash"}` selects a variant, so it

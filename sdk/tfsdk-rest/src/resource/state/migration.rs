@@ -7,6 +7,7 @@
 //! | `Drop("size")` | `"size": 1` | `"size": null` |
 //! | `Wrap("tag")`, and the reverse for `Unwrap` | `"tag": "a"` | `"tag": ["a"]` |
 //! | `ToInteger("port")` | `"port": "80"` | `"port": 80` |
+//! | `Translate("speed", &[("2", "fast")])` | `"speed": 2` | `"speed": "fast"` |
 //! | `ToMap("ports", "name")`, and the reverse for `ToList` | `"ports": [{"name": "a", "to": 1}]` | `"ports": {"a": {"to": 1}}` |
 
 use crate::declaration::Migration;
@@ -38,6 +39,9 @@ pub(super) fn apply(step: Migration, state: &mut Json) -> Outcome {
         Migration::Move(from, to) => return move_value(state, from, to),
         Migration::ToMap(_, key) => return visit(state, &path, &|list| to_map(list, key)),
         Migration::ToList(_, key) => return visit(state, &path, &|map| to_list(map, key)),
+        Migration::Translate(_, rows) => {
+            return visit(state, &path, &|value| translate(value, rows));
+        }
         Migration::Drop(_) => |value| {
             *value = Json::Null;
             Ok(())
@@ -71,6 +75,7 @@ pub(super) fn path_of(step: Migration) -> &'static str {
         | Migration::ToInteger(path)
         | Migration::ToNumber(path)
         | Migration::ToBoolean(path)
+        | Migration::Translate(path, _)
         | Migration::ToMap(path, _)
         | Migration::ToList(path, _) => path,
     }
@@ -191,7 +196,7 @@ fn to_list(value: &mut Json, key: &str) -> Outcome {
 }
 
 /// Replaces each scalar in `value` with the result of `parse` for its text.
-fn convert(value: &mut Json, parse: fn(&str) -> Result<Json, &'static str>) -> Outcome {
+fn convert(value: &mut Json, parse: impl Fn(&str) -> Result<Json, &'static str> + Copy) -> Outcome {
     match value {
         Json::Array(all) => all.iter_mut().try_for_each(|one| convert(one, parse)),
         Json::Object(all) => all.values_mut().try_for_each(|one| convert(one, parse)),
@@ -202,6 +207,13 @@ fn convert(value: &mut Json, parse: fn(&str) -> Result<Json, &'static str>) -> O
             Ok(())
         }
     }
+}
+
+fn translate(value: &mut Json, rows: &[(&str, &str)]) -> Outcome {
+    convert(value, |text| {
+        let row = rows.iter().find(|(from, _)| *from == text);
+        Ok(Json::from(row.map_or(text, |(_, to)| *to)))
+    })
 }
 
 fn number(text: &str) -> Result<Json, &'static str> {

@@ -3,7 +3,7 @@
 //! Each value has one canonical form per view, and values are equal when these are. Canonical forms can be sorted,
 //! which makes sets and unordered lists cheap to compare.
 
-use super::{canonical_form, format, untyped, variant};
+use super::{canonical_form, declared, format, untyped, variant, wire_form};
 use crate::declaration::{Attribute, Equality, Form, Kind, Presence, Validator};
 use std::collections::BTreeMap;
 use tfsdk::Value;
@@ -211,7 +211,23 @@ pub(crate) fn is_empty_for(attribute: &Attribute, value: &Value) -> bool {
 
 /// The same for [`is_zero`].
 pub(crate) fn is_zero_for(attribute: &Attribute, value: &Value) -> bool {
-    is_zero(value) && !variant::has_tag(attribute, value)
+    is_zero_in_api(attribute, value) && !variant::has_tag(attribute, value)
+}
+
+/// Like [`is_zero`], and also true of the name of 0 in an enum.
+pub(crate) fn is_zero_in_api(attribute: &Attribute, value: &Value) -> bool {
+    match value {
+        Value::String(text) => text.is_empty() || wire_form::is_name_of_zero(attribute, text),
+        Value::Object(members) => {
+            members.iter().all(
+                |(name, member)| match declared(attribute.kind.members(), name) {
+                    Some(inner) => is_zero_in_api(inner, member),
+                    None => is_zero(member),
+                },
+            )
+        }
+        value => is_zero(value),
+    }
 }
 
 #[cfg(test)]

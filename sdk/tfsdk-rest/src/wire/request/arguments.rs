@@ -179,7 +179,12 @@ fn value(given: &Argument, source: Source<'_>) -> Result<Option<(Json, Option<St
                  booleans can. Report this to the provider's maintainer."
             ))
         })?;
-        return Ok(Some((Json::from(element), style)));
+        let set = name.rsplit_once('.').map(|(set, _)| set);
+        let json = match set.and_then(|set| declared(source.attributes, set)) {
+            Some(set) => wire_form::encode(set, Json::from(element)),
+            None => Some(Json::from(element)),
+        };
+        return Ok(json.map(|json| (json, style)));
     };
     let json = encode::json(&attribute.kind, value, Phase::Create).map_err(|what| {
         Failure::new(format!(

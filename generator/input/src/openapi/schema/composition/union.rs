@@ -6,7 +6,7 @@ use super::discriminator::Discriminator;
 use super::nested_union::Part;
 use super::{discriminator, nested_union, second_union};
 use crate::diagnostic::{Code, Diagnostic};
-use crate::openapi::schema::keyword::required;
+use crate::openapi::schema::keyword::{required, value_labels};
 use crate::openapi::schema::{Additional, Object, Property, Schema, Shape};
 use crate::openapi::{Api, JoinKind, Scalars, reference, schema};
 use crate::source::{Position, Tree};
@@ -219,6 +219,7 @@ fn alternatives(api: &Api, schema: &mut Schema, parts: Vec<Part>, node: &Tree) {
         return;
     }
     if parts.iter().all(|part| !part.schema.values.is_empty()) {
+        value_labels::read_titles(schema, parts.iter().map(|part| &part.schema));
         let mut known: HashSet<Tree> = schema.values.iter().cloned().collect();
         let values = parts.into_iter().flat_map(|part| part.schema.values);
         let new = values.filter(|value| known.insert(value.clone()));

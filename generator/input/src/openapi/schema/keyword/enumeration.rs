@@ -52,6 +52,7 @@ pub(crate) fn normalise(schema: &mut Schema, node: &Tree, diagnostics: &mut Vec<
         }
     }
     schema.values = kept;
+    super::value_labels::read(schema, node);
     if wrong.is_empty() {
         return;
     }

@@ -51,7 +51,7 @@ pub fn if_working(
 ) -> Option<Attribute> {
     let is_documented = match merge.usage {
         Usage::Configured => place.allows(locked),
-        Usage::Read => locked.is_readable() && place.returns(&locked.kind),
+        Usage::Read => locked.is_readable() && place.returns(&locked.api_kind()),
     };
     let hidden = merge.mapping.hidden(address);
     if !is_documented || hidden == Hidden::Attribute {

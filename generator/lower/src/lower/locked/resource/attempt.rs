@@ -24,6 +24,7 @@ use crate::lower::locked::fit::{Baseline, Concessions, Fit, Verdict};
 use crate::lower::locked::index::is_same_call;
 use crate::lower::locked::request::LockedRequest;
 use crate::lower::locked::role::{self, Role};
+use crate::lower::locked::value_names;
 use crate::mapping::{OperationMapping, ResourceMapping};
 use crate::model::{Operation, Resource};
 use crate::source::Position;
@@ -146,6 +147,7 @@ impl<'a> Attempt<'a> {
         let mut outcome = outcome.ok()?;
         // An unchanged `from` or `undocumented` keeps the meaning that it had in the release that wrote the lock.
         keep_literal_lines(self.locked, &mut outcome);
+        value_names::in_resource(&mut outcome, Some(&*self.locked.attributes));
         Some(Trial { outcome, sink })
     }
 

@@ -35,7 +35,7 @@ mod waits;
 use self::attempt::Attempt;
 use super::operations::{self, fallbacks};
 use super::spelling::{parameters, properties};
-use super::{Lock, role};
+use super::{Lock, role, value_names};
 use crate::compare::equivalence;
 use crate::diagnostic::Sink;
 use crate::lower::context::Subject;
@@ -54,14 +54,14 @@ pub fn lower(
     variant: Option<&str>,
     sink: &mut Sink,
 ) -> Result<Resource, String> {
-    let inferred = try_lower(subject, variant);
+    let inferred = try_lower_named(subject, lock, variant);
     // A merge would take such a line for one about an attribute that only the lock has.
     if lock.keeps_any()
         && let Some(entry) = subject.entry
         && let Some(undone) = needed_undos::in_entry(entry, &inferred.sink)
     {
         let subject = subject.with_entry(Some(&undone));
-        let inferred = try_lower(subject, variant);
+        let inferred = try_lower_named(subject, lock, variant);
         if inferred.outcome.is_ok() && !inferred.sink.has_errors() {
             return with_lock(subject, lock, variant, inferred, sink);
         }
@@ -99,6 +99,22 @@ fn try_lower(subject: Subject<'_>, variant: Option<&str>) -> Trial<Result<Resour
         path_defaults::resource(&subject.context.mapping.provider, resource);
         needed_parameters::complete(subject.context, resource);
         suspicion::hide_in_resource(subject, resource);
+    }
+    trial
+}
+
+/// Like [`try_lower`], with the names of enum values that the lock allows.
+fn try_lower_named(
+    subject: Subject<'_>,
+    lock: &Lock<'_>,
+    variant: Option<&str>,
+) -> Trial<Result<Resource, String>> {
+    let mut trial = try_lower(subject, variant);
+    if let Ok(resource) = &mut trial.outcome {
+        let former = renamed::former_name(subject, lock).filter(|_| variant.is_none());
+        let name = former.unwrap_or(&subject.proposal.name);
+        let locked = value_names::of_locked_resource(lock, name, &resource.attributes);
+        value_names::in_resource(resource, locked);
     }
     trial
 }

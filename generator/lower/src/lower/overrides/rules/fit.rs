@@ -9,7 +9,7 @@ use crate::lower::overrides::example;
 use crate::lower::overrides::expression;
 use crate::lower::overrides::keyed_map;
 use crate::lower::overrides::retype::{self, Around};
-use crate::lower::overrides::wire_form;
+use crate::lower::overrides::{value_table, wire_form};
 use crate::mapping::keys::{AttributeKey, BlockKey, SettingsKey};
 use crate::mapping::{AttributeMapping, Container, Order, Rule, Typed};
 use crate::model::{Attribute, Clear, Direction, Equality, Fact, Form, Kind, Presence, Sent};
@@ -79,6 +79,8 @@ impl Fit<'_> {
             Key::Extra => false,
             Key::From => self.converts(Direction::FromResponse) && self.has_properties(),
             Key::To => self.converts(Direction::ToRequest) && self.has_properties(),
+            Key::As if is_exact(self.rule) => wire_form::fits(attribute),
+            Key::As => value_table::suits(attribute, self.settings),
             Key::RenameFrom => self.has_properties(),
             Key::Variants => attribute.kind.object().is_some() && owner != Owner::Call,
             Key::MaxDepth => target.is_recursive,
@@ -145,7 +147,7 @@ impl Fit<'_> {
     }
 
     fn has_form(&self) -> bool {
-        self.settings.wire_forms().iter().any(Option::is_some)
+        self.settings.has_wire_form()
     }
 
     /// Whether the properties exist that `from` and `to` name.

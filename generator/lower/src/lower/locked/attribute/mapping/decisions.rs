@@ -94,6 +94,7 @@ impl MappedDecisions {
             Key::Rename => mapped.name = true,
             // Another property may have another type.
             Key::From | Key::To => (mapped.location, mapped.kind) = (true, true),
+            Key::As => (mapped.kind, mapped.validators, mapped.equality) = (true, true, true),
             Key::Own => (mapped.list_or_set, mapped.equality) = (true, true),
             Key::RenameFrom
             | Key::Extra

@@ -37,7 +37,11 @@ pub fn with_mapped_settings(
         retained.reasons.retain(|reason| !reason.is_mapped());
         retained.reasons.extend(of_mapping.cloned());
     }
-    retained.conversions.clone_from(&inferred.conversions);
+    // A table of names belongs to the type for which it was made.
+    let has_names = retained.value_names().is_some() || inferred.value_names().is_some();
+    if !has_names || retained.kind.innermost() == inferred.kind.innermost() {
+        retained.conversions.clone_from(&inferred.conversions);
+    }
     retained.handling.kept_by = inferred.handling.kept_by;
     retained.handling.never_read = inferred.handling.never_read;
     // It is decided again after the lock.

@@ -95,7 +95,7 @@ fn keep_returned(locked: &Attribute, place: &Place<'_>, merged: &mut Attribute) 
     // Responses may mask a secret. A value that child resources change after the create would show as drift.
     let must_stay_unread = merged.is_known_secret() || merged.is(Fact::ChangedByChildren);
     match locked.returned {
-        Returned::Always if place.returns(&merged.kind) && !must_stay_unread => {
+        Returned::Always if place.returns(&merged.api_kind()) && !must_stay_unread => {
             merged.returned = Returned::Always;
         }
         // A server may return a secret as a hash, which would never equal the configured value.
