@@ -48,6 +48,9 @@ Requests take an id and responses return an object:
   /resources/hosting_site/attributes/owner_id/sent_at: "/ownerId"
 The object is returned below its own name:
   /resources/hosting_site/operations/read/unwraps: "/*"
+Users should write words for an enum's numbers:
+  /resources/hosting_site/attributes/visibility/kind: "string"
+  /resources/hosting_site/attributes/visibility/validators/0: {"one_of": ["private", "team", "public"]}
 The API spells a value in its own way:
   /resources/hosting_site/attributes/disk_gb/reasons/3: {"rule": "mapping.sent_as", "because": "string"}
   /resources/hosting_site/attributes/region/reasons/2/rule: "mapping.read_as"

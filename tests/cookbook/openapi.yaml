@@ -175,6 +175,7 @@ components:
         phase: {type: string, readOnly: true}
         problem: {type: string, readOnly: true}
         archived: {type: boolean, readOnly: true}
+        visibility: {type: integer, enum: [1, 2, 3]}
     Address:
       type: object
       properties: {id: {type: string}, ip: {type: string}, note: {type: string}}

@@ -186,6 +186,12 @@ impl Field {
         self.shown != Shown::Plain
     }
 
+    /// Whether its `Key::Type` is a table of names. Not by the dice, so that existing seeds keep their draws.
+    pub fn is_named(&self) -> bool {
+        let has_own_name = self.key_of(Group::Wire).is_none() && !self.has(Key::Rename);
+        self.ty == Type::Integer && self.has(Key::Type) && has_own_name
+    }
+
     pub fn is_const(&self) -> bool {
         self.has_any(&[Key::Const, Key::HiddenConst])
     }

@@ -2,7 +2,7 @@
 
 use super::draw::{Draw, Field, Merge, Place, Type, Update};
 use super::keys::{Feature, Key};
-use super::values::default;
+use super::values::{default, names};
 use serde_json::{Value as Json, json};
 
 fn extend(entry: &mut Json, more: Json) {
@@ -28,6 +28,7 @@ fn line(field: &Field, key: Key) -> Json {
         Key::Subset => json!({"equal": "subset"}),
         Key::Exact => json!({"equal": "exact"}),
         Key::OrderIgnore => json!({"order": "ignore"}),
+        Key::Type if field.is_named() => json!({"as": names()}),
         Key::Type => json!({"type": match field.ty {
             Type::List => "set",
             Type::Integer => "string",

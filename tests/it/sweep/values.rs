@@ -23,6 +23,13 @@ pub fn word(number: usize) -> &'static str {
     WORDS[number % WORDS.len()]
 }
 
+/// The names of the numbers that a configuration may have. Those of other clients have none.
+pub fn names() -> Json {
+    (10..30)
+        .map(|number| (format!("level_{number}"), number))
+        .collect()
+}
+
 /// The default or constant of a field that has one.
 pub fn default(field: &Field) -> Json {
     match field.ty {
@@ -92,6 +99,7 @@ fn arguments(draw: &Draw, is_nested: bool, slot: &str, settings: &Settings) -> J
             (_, Json::String(text)) if field.has(Key::Ephemeral) => {
                 json!(format!("{text}~{}", settings.run))
             }
+            _ if field.is_named() => json!(format!("level_{value}")),
             (Type::Integer, _) if field.has(Key::Type) => json!(value.to_string()),
             (Type::Json, _) if !field.has(Key::Type) => json!(value.to_string()),
             _ => value,

@@ -254,7 +254,8 @@ fn has_other_names(attributes: &AttributeMap) -> bool {
 fn is_open(attribute: &Attribute) -> bool {
     let is_ordered = |change: &Change| matches!(change, Change::Shrinks | Change::Grows);
     let is_compared = attribute.kind.is_scalar() && attribute.replaces_when.iter().any(is_ordered);
-    let is_plain = attribute.conversions.is_none() && !attribute.inline && !attribute.whole;
+    let is_converted = attribute.has_expression() || attribute.encodings() != [None, None];
+    let is_plain = !is_converted && !attribute.inline && !attribute.whole;
     attribute.is(Fact::NamedValues) || (has_numbers(attribute) && is_plain && !is_compared)
 }
 

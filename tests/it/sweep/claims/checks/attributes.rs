@@ -143,6 +143,12 @@ pub(super) const ATTRIBUTE: &[Meaning] = &[
             |value| !value.is_number(),
         )
     }),
+    ("in the API %", |claim| {
+        let applies = claim.history.applies.iter();
+        each(applies.flat_map(|step| first_sent(claim, step)), |value| {
+            !value.is_string()
+        })
+    }),
     ("sent in the API property %, read from %", is_stored),
     ("API property %", is_stored),
     ("drift is not detected", |claim| {
