@@ -31,6 +31,7 @@ pub use examples::constraints;
 pub use examples::example::required_provider;
 pub use examples::hcl;
 pub use examples::sample::configuration;
+pub use examples::usage::{ExampleArguments, example_arguments};
 pub use manifest::{Inherited, Sdk};
 #[doc(hidden)]
 pub use name::hook_module;

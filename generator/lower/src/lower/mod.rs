@@ -226,7 +226,7 @@ fn run_passes(
     block::report(&provider, &mapping.provider, sink);
     without_delete.report(&provider, sink);
     optional_scopes::add_import_formats(&mut provider, locked_model);
-    pages::add(api, &mut provider);
+    pages::add(api, kept, &mut provider);
     provider.skipped.sort();
     provider.skipped.dedup();
     report(api, mapping, &rules, &provider, sink);
@@ -254,6 +254,7 @@ fn report(
         rules.report(provider, sink);
         path_defaults::report_unused(provider, &mapping.provider, sink);
         data_source::report_unused_lookups(provider, mapping, sink);
+        lint::example_arguments::report(mapping, provider, sink);
         lint::twins::report(api, mapping, provider, sink);
         lint::unidentified::report(api, mapping, provider, sink);
     }

@@ -140,6 +140,25 @@ rows:
           - {name: id, in: path, required: true, schema: *text, example: k7}
         get: *read
         delete: *bare
+  page-facts:
+    shows: [page.title, page.format, page.json_array, page.variants]
+    paths:
+      /kilns:
+        post:
+          requestBody:
+            content:
+              application/json:
+                schema:
+                  type: object
+                  required: [name]
+                  properties:
+                    name: *text
+                    opens: {type: string, format: time, title: Start of the firing}
+                    loads: {type: array}
+                  oneOf:
+                    - {type: object, required: [fuel, flue], properties: {fuel: {type: string, enum: [gas]}, flue: *number}}
+                    - {type: object, required: [fuel, volts], properties: {fuel: {type: string, enum: [power]}, volts: *number}}
+          responses: {"201": *found}
 
   # Requests
   bare-list:

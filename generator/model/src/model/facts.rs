@@ -180,8 +180,8 @@ facts! {
     /// It carries a digest of each mapping line that shapes the type.
     EntryDigests = "lock.entry",
 
-    /// The attribute holds a key, and has the description of the schema that the key refers to. A type has only the
-    /// title of an operation as its description.
+    /// The description is not about the attribute or the type: it is that of the schema that a key refers to, one that
+    /// unrelated schemas share, or the title of an operation.
     BorrowedDescription = "page.borrowed",
     /// It carries the document's words for the type's objects.
     Noun = "page.noun",
@@ -193,6 +193,14 @@ facts! {
     ImportExample = "page.import",
     /// It carries an attribute's description for its page.
     PageText = "page.text",
+    /// It carries the `title` of a property without a description.
+    Title = "page.title",
+    /// It carries a format that the provider does not know, with an example.
+    OtherFormat = "page.format",
+    /// It carries the variants that have the argument, where all are merged into one object.
+    InVariants = "page.variants",
+    /// The JSON string holds an array.
+    JsonArray = "page.json_array",
     /// Only the create sends it, and the mapping's `replace: false` lets a later change do nothing.
     CreateOption = "mapping.create_option",
     /// Its entry or a rule has `inferred: keep`.

@@ -9,8 +9,14 @@ use serde::{Deserialize, Serialize};
 pub struct Page {
     #[serde(skip_serializing_if = "String::is_empty")]
     pub category: String,
+    /// The lock keeps only a category that does not come from the mapping.
+    #[serde(skip_serializing_if = "super::is_false")]
+    pub category_is_mapped: bool,
     #[serde(skip_serializing_if = "String::is_empty")]
     pub note: String,
+    /// The arguments of the generated example, as a JSON object; empty if `gen` chooses them.
+    #[serde(skip_serializing_if = "String::is_empty")]
+    pub arguments: String,
     /// Terraform configurations, shown instead of the generated one.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub examples: Vec<String>,

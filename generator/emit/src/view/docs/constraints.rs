@@ -1,7 +1,8 @@
 //! Puts the messages of the rules between arguments on a resource's page.
 
+use super::attribute::own_description;
 use super::prose::line;
-use crate::model::{AttributeMap, Resource};
+use crate::model::{AttributeMap, Fact, Resource};
 
 /// Adds each message to the description of the argument that its error points at. Returns those of the other rules.
 pub(super) fn describe(resource: &Resource, attributes: &mut AttributeMap) -> Vec<String> {
@@ -12,8 +13,11 @@ pub(super) fn describe(resource: &Resource, attributes: &mut AttributeMap) -> Ve
             Some(argument) => {
                 // The server's default stays at the end, where pages look for it.
                 let end = argument.description_and_default().0.len();
-                let before = if end == 0 { "" } else { "\n\n" };
-                (argument.description).insert_str(end, &format!("{before}{sentence} "));
+                let text = format!("{}\n\n{sentence} ", own_description(argument));
+                argument.description.replace_range(..end, text.trim_start());
+                argument
+                    .reasons
+                    .retain(|reason| !reason.is(Fact::BorrowedDescription));
             }
             None => of_resource.push(line(&sentence)),
         }

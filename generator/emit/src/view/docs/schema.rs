@@ -295,14 +295,17 @@ fn marks(
     // Only at the top level does the provider replace the object to reset a create-only value.
     let is_fixed = is_replaced || attribute.replaces && !object.address.is_empty();
     let is_argument = is_argument(attribute, shown);
-    let is_kept = shown == Shown::Configured
+    let is_left_to_server = shown == Shown::Configured
         && attribute.presence == Presence::OptionalComputed
-        && attribute.default.is_none()
-        && (!attribute.is_removable() || is_fixed);
+        && attribute.default.is_none();
+    let is_kept = is_left_to_server && (!attribute.is_removable() || is_fixed);
+    let is_enforced = attribute.is_enforced() && !attribute.replaces;
+    let is_kept_until_set = is_left_to_server && !is_kept && !is_enforced;
     let all = [
         (attribute.sensitive, ", Sensitive"),
         (is_argument && attribute.write_only, ", Write-only"),
         (is_kept, ", Computed"),
+        (is_kept_until_set, ", Computed until set"),
         (
             marks_replacement && is_argument && attribute.replaces && !is_replaced,
             ", Forces new resource",

@@ -1,7 +1,7 @@
 //! Chooses the optional arguments that a documentation example sets besides the required ones.
 
 use super::literals;
-use super::sample::{Member, Sample, allowed, documented, members_with};
+use super::sample::{Member, Sample, allowed, documented, members_with, nth};
 use crate::model::{Attribute, AttributeMap, Fact, Kind, Presence, Returned, Sent, Validator};
 use crate::naming::fold;
 use crate::view::references::is_id;
@@ -42,13 +42,17 @@ pub fn of_resource(
         is_required || has_stated_value(one)
     };
     if !attributes.iter().any(is_given) && requested(attributes, request).is_empty() {
-        wanted.extend(defining(attributes));
+        wanted.extend(defining(attributes, noun));
+    }
+    // Documents call it optional because some users log in elsewhere.
+    if noun.ends_with("user") && attributes.contains_key("password") {
+        wanted.push("password");
     }
     with_wanted(attributes, noun, key, request, wanted)
 }
 
 /// The optional arguments that say what the object is: by their names, or else by the document's examples.
-fn defining(attributes: &AttributeMap) -> Vec<&str> {
+fn defining<'a>(attributes: &'a AttributeMap, noun: &str) -> Vec<&'a str> {
     let has_name = attributes.contains_key("name") || attributes.contains_key("title");
     let mut optional = independent(attributes);
     optional.retain(|(name, one)| !one.sensitive && !matches!(*name, "state" | "status"));
@@ -57,7 +61,8 @@ fn defining(attributes: &AttributeMap) -> Vec<&str> {
     let is_string = |one: &Attribute| one.kind == Kind::String;
     let named = optional
         .iter()
-        .filter(|(name, one)| is_named(name) && is_string(one));
+        .filter(|(name, one)| is_named(name) && is_string(one))
+        .filter(|(name, attribute)| !is_unknown_keyword(name, noun, attribute));
     let illustrated = optional.iter().filter(|(name, one)| {
         let is_reference = name.ends_with("_id") && one.example.is_some();
         let is_number = matches!(one.kind, Kind::Integer | Kind::Number)
@@ -72,6 +77,12 @@ fn defining(attributes: &AttributeMap) -> Vec<&str> {
     }
     all.truncate(MOST_DEFINING);
     all
+}
+
+/// Whether it takes one of the API's keywords, and nothing shows any. A server rejects an invented one.
+fn is_unknown_keyword(name: &str, noun: &str, attribute: &Attribute) -> bool {
+    let realistic = || literals::realistic(name, noun, attribute, &nth(attribute, 0)?);
+    is_listed(name, "event kind type") && realistic().is_none()
 }
 
 fn is_content(attribute: &Attribute) -> bool {
@@ -155,7 +166,7 @@ fn with_described<'a>(
     members
 }
 
-fn has_stated_value(attribute: &Attribute) -> bool {
+pub fn has_stated_value(attribute: &Attribute) -> bool {
     attribute.presence != Presence::Computed
         && (attribute.has_mapped(SettingsKey::Example)
             || attribute.kind.members().any(has_stated_value))
@@ -263,7 +274,7 @@ pub fn independent(attributes: &AttributeMap) -> Vec<(&str, &Attribute)> {
         matches!(
             one.presence,
             Presence::Optional | Presence::OptionalComputed
-        ) && one.deprecated.is_empty()
+        ) && !is_deprecated(one)
             && !(one.write_only || one.is_form() || related.contains(name) || *name == "id")
             && (!one.sensitive || one.example.is_none())
     });
@@ -274,6 +285,13 @@ pub fn independent(attributes: &AttributeMap) -> Vec<(&str, &Attribute)> {
     } else {
         on_create
     }
+}
+
+/// Generators of Swagger 2.0, which has no such keyword for properties, begin the description with it.
+fn is_deprecated(attribute: &Attribute) -> bool {
+    let start = attribute.description.get(.."deprecated".len());
+    !attribute.deprecated.is_empty()
+        || start.is_some_and(|start| start.eq_ignore_ascii_case("deprecated"))
 }
 
 /// The arguments that a validator relates to others.

@@ -1,6 +1,7 @@
 //! Prints the blocks of example configurations as HCL.
 
 use super::hcl::{self, assignments, block, quoted};
+use super::literals;
 use super::sample::{Member, Sample, members};
 use super::variables::Variables;
 use crate::model;
@@ -190,6 +191,10 @@ fn value(sample: &Sample) -> String {
         Sample::Number(digits) => digits.clone(),
         Sample::Boolean(value) => value.to_string(),
         Sample::Json => "jsonencode({})".to_owned(),
+        Sample::Encoded(json) => format!(
+            "jsonencode({})",
+            value(&literals::typed(json, &model::Kind::Dynamic))
+        ),
         Sample::Dynamic => "{}".to_owned(),
         Sample::Null => "null".to_owned(),
         Sample::List(elements) => hcl::list(elements.iter().map(value)),

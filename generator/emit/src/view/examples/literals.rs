@@ -1,8 +1,8 @@
 //! Chooses realistic literals for documentation examples: from the mapping, the request example, the property's example,
-//! the default, the format, or the argument's name (`my-pet` for `name`). A value that merely passes the validators is
-//! left to `stand_in`.
+//! the default, the format, the description, or the argument's name (`my-pet` for `name`). A value that merely passes the
+//! validators is left to `stand_in`.
 
-use super::hcl;
+use super::described;
 use super::sample::{self, Sample, allowed};
 use crate::model::{Attribute, Attributes, Equality, Fact, Form, Kind, Literal, Validator};
 use crate::naming;
@@ -21,9 +21,7 @@ pub fn stated(attribute: &Attribute) -> Option<Sample> {
         Literal::String(own) => text(own),
         Literal::Number(digits) => Sample::Number(digits.clone()),
         Literal::Boolean(value) => Sample::Boolean(*value),
-        Literal::Json(json) => {
-            Sample::Expression(typed(&serde_json::from_str(json).ok()?, &attribute.kind))
-        }
+        Literal::Json(json) => typed(&serde_json::from_str(json).ok()?, &attribute.kind),
     })
 }
 
@@ -72,7 +70,7 @@ pub fn realistic(name: &str, noun: &str, attribute: &Attribute, sample: &Sample)
             Some(Literal::Json(json) | Literal::String(json))
                 if *kind.innermost() == Kind::Json =>
             {
-                Sample::Expression(typed(&serde_json::from_str(json).ok()?, kind))
+                typed(&serde_json::from_str(json).ok()?, kind)
             }
             _ => own,
         },
@@ -167,12 +165,13 @@ fn of_enum(sample: &Sample, listed: &[String]) -> Option<Sample> {
                 .map(|one| of_enum(one, listed))
                 .collect::<Option<_>>()?,
         ),
-        Sample::Map(_) | Sample::Json | Sample::Dynamic => return None,
+        Sample::Map(_) | Sample::Json | Sample::Encoded(_) | Sample::Dynamic => return None,
         other => other.clone(),
     })
 }
 
-/// A scalar where the document has no example: the default, a value of the format, or one that suits the name.
+/// A scalar where the document has no example: the default, a value of the format, one that the description quotes, or
+/// one that suits the name.
 fn fallback_scalar(
     name: &str,
     noun: &str,
@@ -193,6 +192,7 @@ fn fallback_scalar(
         (Sample::Text(_), _) if attribute.example.is_none() && has_address_format(attribute) => {
             Some(sample.clone())
         }
+        (Sample::Text(_), _) if let Some(own) = described_sample(name, attribute) => Some(own),
         (Sample::Text(_), _) => {
             let made = by_name(name, noun)?;
             let is_name = made.starts_with("my-");
@@ -207,6 +207,13 @@ fn fallback_scalar(
         }
         _ => None,
     }
+}
+
+/// The value that the description quotes, if it is valid and no placeholder.
+fn described_sample(name: &str, attribute: &Attribute) -> Option<Sample> {
+    let value = described::value(&attribute.description)?;
+    let is_real = !is_placeholder(name, value) && !is_time(name, value);
+    Some(text(value)).filter(|sample| is_real && sample::fits(sample, &attribute.validators))
 }
 
 /// Whether its format has values that are reserved for documentation.
@@ -344,17 +351,26 @@ pub fn has_content(json: &Json) -> bool {
     }
 }
 
-/// The JSON as an expression for an argument of type `kind`.
-fn typed(json: &Json, kind: &Kind) -> String {
+/// The JSON as the value of an argument of type `kind`.
+pub fn typed(json: &Json, kind: &Kind) -> Sample {
     let element = match kind {
-        Kind::Json => return format!("jsonencode({})", typed(json, &Kind::Dynamic)),
+        Kind::Json => return Sample::Encoded(json.clone()),
         Kind::List(element) | Kind::Set(element) | Kind::Map(element) => element,
         other => other,
     };
     match json {
-        Json::String(text) => hcl::quoted(text),
-        Json::Array(all) => hcl::list(all.iter().map(|one| typed(one, element))),
-        Json::Object(all) => hcl::object(all.iter().map(|(key, one)| (key, typed(one, element)))),
-        other => other.to_string(),
+        Json::Null => Sample::Null,
+        Json::Bool(flag) => Sample::Boolean(*flag),
+        Json::Number(number) => Sample::Number(number.to_string()),
+        Json::String(own) => text(own),
+        Json::Array(values) => {
+            Sample::List(values.iter().map(|value| typed(value, element)).collect())
+        }
+        Json::Object(members) => Sample::Map(
+            members
+                .iter()
+                .map(|(key, value)| (key.clone(), typed(value, element)))
+                .collect(),
+        ),
     }
 }

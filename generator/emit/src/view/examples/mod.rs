@@ -9,11 +9,12 @@
 //! | What is the smallest valid value? | `sample` |
 //! | Which values satisfy the rules between arguments? | `constraints` |
 //! | Which arguments and resources does a page's example have? | `usage`, `choice`, `variant` |
-//! | Which values does it give them? | `literals`, `stand_in`, `variables` |
+//! | Which values does it give them? | `literals`, `described`, `stand_in`, `variables` |
 //! | How is it printed? | `example`, `hcl` |
 
 mod choice;
 pub mod constraints;
+mod described;
 pub mod example;
 pub mod hcl;
 pub mod literals;

@@ -10,7 +10,7 @@ mod text;
 pub use change::{Change, change, is_literal, removable};
 pub use members::{Member, members, with as members_with};
 
-use crate::model::{Attribute, AttributeMap, Kind, Literal, Presence, Scalar, Validator};
+use crate::model::{Attribute, AttributeMap, Fact, Kind, Literal, Presence, Scalar, Validator};
 use serde_json::Value as Json;
 use std::ops::Range;
 
@@ -29,6 +29,8 @@ pub enum Sample {
     Boolean(bool),
     /// An empty JSON object as text.
     Json,
+    /// This value as JSON text.
+    Encoded(Json),
     /// An empty object.
     Dynamic,
     Null,
@@ -48,10 +50,10 @@ impl Sample {
         }
     }
 
-    /// Whether an empty object stands for JSON whose schema may require more.
+    /// Whether an empty object or array stands for JSON whose schema may require more.
     fn has_placeholder(&self) -> bool {
         match self {
-            Sample::Json => true,
+            Sample::Json | Sample::Encoded(_) => true,
             Sample::List(elements) => elements.iter().any(Sample::has_placeholder),
             Sample::Map(members) => members.iter().any(|(_, value)| value.has_placeholder()),
             Sample::Object(members) => members
@@ -69,6 +71,7 @@ impl Sample {
             Sample::Number(digits) => serde_json::from_str(digits).ok()?,
             Sample::Boolean(value) => Json::Bool(*value),
             Sample::Json => Json::String("{}".to_owned()),
+            Sample::Encoded(value) => Json::String(value.to_string()),
             Sample::Null => Json::Null,
             Sample::Expression(_) => return None,
             Sample::Dynamic => Json::Object(serde_json::Map::new()),
@@ -191,6 +194,9 @@ fn generate(kind: &Kind, attribute: &Attribute, which: usize, level: Level) -> O
             Sample::Number(number::one(kind, &attribute.validators, which)?)
         }
         Kind::Boolean => boolean(&attribute.validators, which)?,
+        Kind::Json if attribute.kind == Kind::Json && attribute.is(Fact::JsonArray) => {
+            Sample::Encoded(Json::Array(Vec::new()))
+        }
         Kind::Json => Sample::Json,
         Kind::Dynamic => Sample::Dynamic,
         Kind::List(element) => {

@@ -16,6 +16,9 @@ const FUTURE: &str =
 
 /// `"example-branch"` for `branch`, or else the smallest valid `sample`. `None` if a made-up value would mislead.
 pub fn of(name: &str, attribute: &Attribute, sample: &Sample) -> Option<Sample> {
+    if let Sample::Encoded(_) = sample {
+        return Some(sample.clone());
+    }
     let last = name.rsplit('_').next().unwrap_or_default();
     let is_opaque = matches!(attribute.kind.innermost(), Kind::Json | Kind::Dynamic);
     if is_opaque || name != "key" && is_listed(last, MATERIAL) {

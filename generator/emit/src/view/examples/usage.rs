@@ -1,6 +1,9 @@
 //! Writes the "Example Usage" configuration of each type, with the resources and variables that it refers to.
 
 mod other_types;
+mod stated;
+
+pub use stated::{ExampleArguments, example_arguments};
 
 use super::example::{self, named};
 use super::sample::{self, Member, Sample};
@@ -16,9 +19,9 @@ use serde_json::{Value as Json, json};
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::OnceLock;
 
-/// An example declares parents up to this many resources, and other referenced ones up to the next limit.
-const MOST_RESOURCES: usize = 8;
-const MOST_BEFORE_REFERENCE: usize = 4;
+/// An example declares the resources that it needs up to this many, and optional ones up to the next limit.
+const MOST_RESOURCES: usize = 12;
+const MOST_BEFORE_OPTIONAL: usize = 4;
 const MOST_OPTIONAL_REFERENCES: usize = 2;
 /// Deeper objects set only their required attributes.
 const DEEPEST_FILLED: usize = 4;
@@ -42,6 +45,10 @@ struct Configuration<'a> {
     main: &'a str,
     /// The addresses of its arguments for which nothing gives a realistic value.
     lacking: BTreeSet<String>,
+    /// Its optional references, which it omits if their targets cannot be declared.
+    dispensable: BTreeSet<String>,
+    /// Its arguments, once it is declared.
+    members: Vec<Member>,
 }
 
 /// Where an object is.
@@ -55,6 +62,8 @@ struct Place<'p> {
     key: Option<&'p str>,
     /// Its part of the document's request example.
     request: &'p Json,
+    /// Its part of the mapping's `docs.example`.
+    stated: &'p Json,
     depth: usize,
 }
 
@@ -106,6 +115,8 @@ impl<'a> Usage<'a> {
             finished: BTreeMap::new(),
             main,
             lacking: BTreeSet::new(),
+            dispensable: BTreeSet::new(),
+            members: Vec::new(),
         }
     }
 
@@ -164,12 +175,22 @@ impl Configuration<'_> {
                 .is_some_and(|one| one.presence == Presence::Optional)
         };
         let mut needed = Vec::from_iter(referred.filter(is_unset));
-        if type_name == self.main && request.is_null() {
-            needed.extend(self.usage.optional_references(type_name, attributes));
-        }
-        let members =
-            choice::of_resource(attributes, noun, key.map(String::as_str), request, &needed);
-        let mut members = self.arguments(&subject, members, key.map(String::as_str), request);
+        let (key, stated) = (key.map(String::as_str), self.usage.stated(type_name));
+        let is_main = type_name == self.main;
+        let members = if stated.is_object() {
+            stated::members(attributes, &stated, &needed)
+        } else {
+            if is_main && request.is_null() {
+                let optional = self.usage.optional_references(type_name, attributes);
+                let dispensable = optional
+                    .iter()
+                    .filter(|name| key != Some(**name) && !attributes[**name].is(Fact::Needed));
+                self.dispensable = dispensable.map(|name| (*name).to_owned()).collect();
+                needed.extend(optional);
+            }
+            choice::of_resource(attributes, noun, key, request, &needed)
+        };
+        let mut members = self.arguments(&subject, members, key, request, &stated);
         let broken = super::constraints::satisfy_example(resource, &mut members);
         let mut body = example::resource_body(resource, &members);
         if let Some(rule) = broken {
@@ -181,6 +202,9 @@ impl Configuration<'_> {
         }
         self.blocks.push(named("resource", type_name, &body));
         self.finished.insert(type_name.to_owned(), true);
+        if is_main {
+            self.members = members;
+        }
     }
 
     /// A resource's attributes and its request example, unless the main type needs another variant of it.
@@ -210,6 +234,7 @@ impl Configuration<'_> {
         mut members: Vec<Member>,
         key: Option<&str>,
         request: &Json,
+        stated: &Json,
     ) -> Vec<Member> {
         let mut given = BTreeMap::new();
         for (name, parent) in self.usage.parents.of(subject) {
@@ -242,6 +267,7 @@ impl Configuration<'_> {
         members.retain(|one| {
             !subject.from_provider.contains_key(&one.name)
                 || given.contains_key(&one.name)
+                || stated.get(&one.name).is_some()
                 || subject.attributes[one.name.as_str()].has_mapped(SettingsKey::Example)
         });
         members.sort_by(|a, b| a.name.cmp(&b.name));
@@ -251,6 +277,7 @@ impl Configuration<'_> {
             address: "",
             key,
             request,
+            stated,
             depth: 0,
         };
         for member in &mut members {
@@ -259,6 +286,7 @@ impl Configuration<'_> {
                 None => self.make_realistic(member, subject.attributes, place),
             }
         }
+        members.retain(|member| member.value != Some(Sample::Null));
         members
     }
 
@@ -273,6 +301,10 @@ impl Configuration<'_> {
     /// Replaces a member's smallest valid value by a realistic one.
     fn make_realistic(&mut self, member: &mut Member, siblings: &AttributeMap, place: Place<'_>) {
         let (name, attribute) = (member.name.as_str(), &siblings[member.name.as_str()]);
+        if let Some(value) = self.stated_value(name, siblings, place) {
+            member.value = Some(value);
+            return;
+        }
         match (attribute.kind.object(), &mut member.value) {
             (Some(attributes), Some(value)) => {
                 self.make_object_realistic(name, attribute, attributes, value, place);
@@ -340,6 +372,7 @@ impl Configuration<'_> {
                 address: &address,
                 key: None,
                 request,
+                stated: &Json::Null,
                 depth: place.depth + 1,
                 ..place
             };
@@ -371,6 +404,9 @@ impl Configuration<'_> {
         {
             return reference;
         }
+        if self.is_dispensable(name, place) {
+            return Sample::Null;
+        }
         let is_listed = sample::allowed(attribute).is_some();
         let is_open = is_listed || !is_known_only_to_user(name, attribute, is_own_key);
         let called = if is_own_key {
@@ -400,6 +436,10 @@ impl Configuration<'_> {
         Sample::Expression(self.variables.refer(name, place.noun, attribute))
     }
 
+    fn is_dispensable(&self, name: &str, place: Place<'_>) -> bool {
+        place.type_name == self.main && place.depth == 0 && self.dispensable.contains(name)
+    }
+
     fn reference(
         &mut self,
         site: Site<'_>,
@@ -413,7 +453,12 @@ impl Configuration<'_> {
             .usage
             .references
             .target(place.type_name, site, attribute)?;
-        let one = Sample::Expression(self.refer(target, MOST_BEFORE_REFERENCE)?);
+        let most = if self.is_dispensable(site.name, place) {
+            MOST_BEFORE_OPTIONAL
+        } else {
+            MOST_RESOURCES
+        };
+        let one = Sample::Expression(self.refer(target, most)?);
         Some(if is_list {
             Sample::List(vec![one])
         } else {

@@ -220,6 +220,11 @@ resources:
     docs: {category: Shops, note: Needs the admin role.}
     examples: [examples/widget.tf]
 ---
+# The values of the generated example. The colour becomes a variable.
+resources:
+  widget:
+    docs: {example: {name: Lamp, colour: null}}
+---
 # Your own Rust runs at the end of each plan and before each create.
 resources:
   widget: {hooks: [plan, before_create]}

@@ -96,12 +96,13 @@ blocks! {
     }
     PAGE as PageKey: "The documentation page of a resource or a data source in the Terraform Registry." {
         Description = "description" [Unchecked]: Text => "The description of the resource or data source, which replaces the description from the OpenAPI document.";
-        Docs = "docs" [Unchecked]: Object(&DOCS) => "A category and a note for the documentation page.";
+        Docs = "docs" [Unchecked]: Object(&DOCS) => "A category, a note and the values of the example for the documentation page.";
         Examples = "examples" [Unchecked]: TEXTS => "Terraform files that replace the page's generated example, relative to this file and inside the main mapping's folder.";
     }
     DOCS as DocsKey: "Additions to a registry page." {
-        Category = "category": Text => "The page's `subcategory` in the Terraform Registry's navigation. Default: the operation's OpenAPI tag.";
+        Category = "category": Text => "The page's `subcategory` in the Terraform Registry's navigation. Default: the category in the lock, or else the operation's OpenAPI tag.";
         Note = "note": Text => "A note below the description.";
+        Example = "example": Map(&Any) => "The arguments of the resource's generated example, with their values. Null stands for a reference to another resource, or else for a variable. A string may contain an attribute of another resource, as in `www.{acme_zone.name}`. The values are published. `gen test --live --fix` writes this key.";
     }
     UPGRADE as UpgradeKey: "The changes from one version of the state to the next." {
         Rename = "rename": Map(&Text) => "Attributes to rename in the state, from old name to new name, as in `{colour: color}`.";

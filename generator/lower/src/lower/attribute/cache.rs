@@ -36,6 +36,8 @@ pub struct Objects {
     pub collections: OnceCell<BTreeSet<String>>,
     /// The descriptions of the named object schemas.
     pub descriptions: OnceCell<BTreeSet<String>>,
+    /// The descriptions that unrelated schemas share.
+    pub shared_descriptions: OnceCell<BTreeSet<String>>,
     pub targets: Targets,
     /// By resource, the whole form of the top-level attributes that it lacks or has only in part.
     pub only_in_data_source: RefCell<HashMap<String, AttributeMap>>,

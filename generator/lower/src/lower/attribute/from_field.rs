@@ -6,7 +6,8 @@ use super::presence::{self, Decided, Facts};
 use super::scope::Scope;
 use super::{
     construct, delimited_patterns, documented_names, equality, examples, extensions, kind,
-    labelled_enum, likely_secrets, schema_warnings, server_default, spelled_boolean, unordered,
+    labelled_enum, likely_secrets, page_facts, schema_warnings, server_default, spelled_boolean,
+    unordered,
 };
 use crate::lower::field::per_body::Shapes;
 use crate::lower::field::usage::Usage;
@@ -244,6 +245,7 @@ impl TypedField<'_> {
             attribute.handling.strictness = Strictness::Exact;
         }
         server_default::describe(api, &mut attribute, schema);
+        page_facts::add(api, self.scope, &self.usage.shapes, schema, &mut attribute);
         attribute
     }
 

@@ -16,7 +16,7 @@
 //! | What becomes of a property with one value? | `only_values`, `visible_constants`, `update_constant` |
 //! | What do vendor extensions change? | `extensions` |
 //! | Which properties get no attribute? | `noise`, `contradiction`, `undescribed` |
-//! | Which example and description does it have? | `examples`, `server_default` |
+//! | Which example and description does it have? | `examples`, `server_default`, `page_facts` |
 //! | Which faults of the document are reported? | `collision`, `schema_warnings` |
 //! | How do other passes find an attribute, or add one without a property? | `address`, `construct` |
 
@@ -42,6 +42,7 @@ pub mod max_depth;
 pub mod noise;
 pub mod object;
 pub mod only_values;
+mod page_facts;
 mod placement;
 pub mod presence;
 pub mod relocated;

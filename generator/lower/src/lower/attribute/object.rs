@@ -34,6 +34,8 @@ pub fn lower(api: &Api, shapes: &Shapes, scope: &Scope) -> AttributeMap {
         .flatten()
         .unwrap_or_else(|| layout::split(api, &bodies, scope.layout(), &scope.variant_naming()));
     let unsplit = shapes.create.as_deref();
+    let is_merged = parts.variants.is_none() && parts.flat.is_none() && parts.tag.is_none();
+    let merged_request = shapes.create.as_ref().filter(|_| is_merged);
     let tags = super::required_tags::Corrected::of(api, &parts.shapes, scope);
     let shapes = tags.shapes.clone();
     if let Some(create) = &shapes.create {
@@ -65,6 +67,9 @@ pub fn lower(api: &Api, shapes: &Shapes, scope: &Scope) -> AttributeMap {
         if let Some(create) = unsplit {
             required_in_tests::mark_shared(api, create, &mut attributes);
         }
+    }
+    if let Some(request) = merged_request {
+        super::page_facts::add_variants(api, request, &mut attributes);
     }
     if let Some(flat) = parts.flat {
         flat.check(&mut attributes);

@@ -2,6 +2,7 @@
 //! warnings. Nothing here changes a schema.
 
 pub mod confidence;
+pub mod example_arguments;
 pub mod paths;
 mod reasons;
 pub mod requests;

@@ -1,4 +1,7 @@
 //! Derives the `subcategory` of each registry page of a large provider from the tags of its operations.
+//!
+//! The lock keeps each page where it is. So the 31st type of a provider without categories gets none, and regroups no
+//! other page.
 
 use crate::lower::locked::Index;
 use crate::model::{Operation, Provider};
@@ -10,17 +13,58 @@ use std::collections::BTreeMap;
 /// Up to so many types, the registry's alphabetical list is easier to read than groups.
 const MOST_UNGROUPED: usize = 30;
 
-pub fn add(api: &Api, index: &Index, provider: &mut Provider) {
-    let types = Vec::from_iter(main_operations(provider));
-    if types.len() <= MOST_UNGROUPED {
-        return;
+pub fn add(api: &Api, index: &Index, locked: Option<&Provider>, provider: &mut Provider) {
+    for page in provider.pages.values_mut() {
+        page.category_is_mapped = !page.category.is_empty();
     }
+    let kept = locked
+        .filter(|locked| locked.docs)
+        .map(|locked| kept_categories(locked, provider))
+        .unwrap_or_default();
+    let is_grouped = if kept.is_empty() {
+        main_operations(provider).count() > MOST_UNGROUPED
+    } else {
+        kept.values().any(|category| !category.is_empty())
+    };
+    let mut categories = BTreeMap::new();
+    if is_grouped {
+        categories = by_tags(api, index, provider);
+    }
+    categories.extend(kept);
+    categories.retain(|_, category| !category.is_empty());
+    for (name, category) in categories {
+        let page = provider.pages.entry(name).or_default();
+        if !page.category_is_mapped {
+            page.category = category;
+        }
+    }
+}
+
+/// The category, which may be empty, of each type that both models have, and that neither mapping gives one.
+fn kept_categories(locked: &Provider, provider: &Provider) -> BTreeMap<String, String> {
+    let is_mapped = |model: &Provider, name: &str| {
+        let page = model.pages.get(name);
+        page.is_some_and(|page| page.category_is_mapped)
+    };
+    let current: BTreeMap<_, _> = main_operations(provider).collect();
+    main_operations(locked)
+        .map(|(name, _)| name)
+        .filter(|name| current.contains_key(name))
+        .filter(|name| !is_mapped(locked, name) && !is_mapped(provider, name))
+        .map(|name| {
+            let category = locked.pages.get(name).map(|page| page.category.clone());
+            (name.clone(), category.unwrap_or_default())
+        })
+        .collect()
+}
+
+/// The category of each type that has a telling tag.
+fn by_tags(api: &Api, index: &Index, provider: &Provider) -> BTreeMap<String, String> {
     // A resource and its data source have one page entry, and the resource comes first.
-    let mut tags: BTreeMap<String, &[String]> = BTreeMap::new();
-    for (name, call) in types {
+    let mut tags: BTreeMap<&String, &[String]> = BTreeMap::new();
+    for (name, call) in main_operations(provider) {
         if let Some(first) = index.all(call).first() {
-            tags.entry(name.clone())
-                .or_insert(&api.operations[*first].tags);
+            tags.entry(name).or_insert(&api.operations[*first].tags);
         }
     }
     let mut uses: BTreeMap<&String, usize> = BTreeMap::new();
@@ -29,18 +73,18 @@ pub fn add(api: &Api, index: &Index, provider: &mut Provider) {
     }
     // A tag that nearly all types have, such as `v1`, groups nothing.
     uses.retain(|_, count| *count * 10 < tags.len() * 9);
-    let titles = uses.into_keys().map(|tag| (tag, title(api, tag)));
     // The registry puts a category into its navigation as it is.
-    let titles =
-        BTreeMap::from_iter(titles.filter(|(_, title)| !title.contains(['<', '>', '`', '\n'])));
-    for (name, own) in &tags {
-        if let Some(title) = own.iter().find_map(|tag| titles.get(tag)) {
-            let page = provider.pages.entry(name.clone()).or_default();
-            if page.category.is_empty() {
-                page.category.clone_from(title);
-            }
-        }
-    }
+    let titles: BTreeMap<&String, String> = uses
+        .into_keys()
+        .map(|tag| (tag, title(api, tag)))
+        .filter(|(_, title)| !title.contains(['<', '>', '`', '\n']))
+        .collect();
+    tags.into_iter()
+        .filter_map(|(name, own)| {
+            let title = own.iter().find_map(|tag| titles.get(tag))?;
+            Some((name.clone(), title.clone()))
+        })
+        .collect()
 }
 
 fn main_operations(provider: &Provider) -> impl Iterator<Item = (&String, &Operation)> {

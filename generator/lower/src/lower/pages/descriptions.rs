@@ -2,12 +2,12 @@
 
 use crate::lower::decided::{self, Aspect};
 use crate::lower::locked::{Index, Place};
-use crate::lower::schema::description;
+use crate::lower::schema::{description, shared_descriptions};
 use crate::model::data::PageText;
 use crate::model::{Attribute, Fact, Kind, Operation, Provider, Reason};
 use crate::naming::fold;
 use crate::openapi::Api;
-use std::collections::HashSet;
+use std::collections::{BTreeSet, HashSet};
 
 /// Marks the resources, and their data sources, whose description comes from an operation's title such as "Get a hive".
 pub fn mark_titles(api: &Api, provider: &mut Provider) {
@@ -46,8 +46,25 @@ pub fn mark_titles(api: &Api, provider: &mut Provider) {
     }
 }
 
+/// Marks the resources and data sources whose description is one of the `shared` ones.
+pub fn mark_shared(shared: &BTreeSet<String>, provider: &mut Provider) {
+    let resources = provider
+        .resources
+        .values_mut()
+        .map(|resource| (&resource.description, &mut resource.reasons));
+    let sources = provider
+        .data_sources
+        .values_mut()
+        .map(|source| (&source.description, &mut source.reasons));
+    for (text, reasons) in resources.chain(sources) {
+        if shared.contains(text) && !Fact::MappedDescription.is_among(reasons) {
+            reasons.push(shared_descriptions::reason());
+        }
+    }
+}
+
 /// A value may be described in each request and response, and an attribute has only one of those texts.
-pub fn complete(api: &Api, index: &Index, provider: &mut Provider) {
+pub fn complete(api: &Api, index: &Index, shared: &BTreeSet<String>, provider: &mut Provider) {
     for resource in provider
         .resources
         .values_mut()
@@ -78,7 +95,7 @@ pub fn complete(api: &Api, index: &Index, provider: &mut Provider) {
                         .map(|(text, added)| text + added)
                         .unwrap_or_default()
                 }
-                false => with_remarks(own, attribute, &place.of(attribute)),
+                false => with_remarks(own, attribute, &place.of(attribute), shared),
             };
             if !text.is_empty() && text != own {
                 resource.reasons.push(Reason::of(PageText {
@@ -91,8 +108,13 @@ pub fn complete(api: &Api, index: &Index, provider: &mut Provider) {
 }
 
 /// Adds what the other bodies say after their first sentence, which defines the value once more, and the
-/// description of its elements.
-fn with_remarks(own: &str, attribute: &Attribute, place: &Place<'_>) -> String {
+/// description of its elements. The `shared` texts add nothing.
+fn with_remarks(
+    own: &str,
+    attribute: &Attribute,
+    place: &Place<'_>,
+    shared: &BTreeSet<String>,
+) -> String {
     let mut text = own.to_owned();
     let bodies = [&place.create, &place.created, &place.read];
     for schema in bodies.iter().filter_map(|body| body.schemas.first()) {
@@ -107,6 +129,7 @@ fn with_remarks(own: &str, attribute: &Attribute, place: &Place<'_>) -> String {
             !known.contains(&fold(sentence.unwrap_or_default()))
         };
         if other != own
+            && !shared.contains(&other)
             && let Some(rest) = rests.find(is_new)
         {
             text = format!("{text}\n\n{}", rest.trim_start());
@@ -115,7 +138,8 @@ fn with_remarks(own: &str, attribute: &Attribute, place: &Place<'_>) -> String {
     let element = attribute
         .kind
         .object()
-        .map(|_| place.inside(&attribute.kind).description());
+        .map(|_| place.inside(&attribute.kind).description())
+        .filter(|element| !shared.contains(element));
     match element.filter(|one| !matches!(attribute.kind, Kind::Object(_)) && !text.contains(one)) {
         Some(element) => format!("{text}\n\n{element}").trim_start().to_owned(),
         None => text,

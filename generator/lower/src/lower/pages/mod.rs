@@ -11,11 +11,13 @@ mod references;
 mod request_example;
 
 use super::locked::Index;
+use super::schema::shared_descriptions;
 use crate::model::{Page, Provider, Topic};
 use crate::openapi::Api;
 use crate::source::Tree;
 
-pub fn add(api: &Api, provider: &mut Provider) {
+/// `locked` is the previous model, unless `--update` takes all its decisions again.
+pub fn add(api: &Api, locked: Option<&Provider>, provider: &mut Provider) {
     // A type that the lock keeps has the reasons of an earlier document.
     let resources = provider.resources.values_mut().map(|one| &mut one.reasons);
     let sources = provider
@@ -27,13 +29,15 @@ pub fn add(api: &Api, provider: &mut Provider) {
     }
     if provider.docs {
         let index = Index::new(api);
-        categories::add(api, &index, provider);
+        categories::add(api, &index, locked, provider);
         nouns::add(api, &index, provider);
         references::add(api, &index, provider, None);
         request_example::add(api, &index, provider);
         import_example::add(api, &index, provider);
         descriptions::mark_titles(api, provider);
-        descriptions::complete(api, &index, provider);
+        let shared = shared_descriptions::of(api);
+        descriptions::mark_shared(&shared, provider);
+        descriptions::complete(api, &index, &shared, provider);
         add_links(api, provider);
     }
 }

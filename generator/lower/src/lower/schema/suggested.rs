@@ -3,38 +3,45 @@
 use crate::openapi::{Api, Schema, Shape};
 use crate::source::{Position, Tree};
 
-/// Values for the formats of JSON Schema and of the OpenAPI format registry.
-const FORMATS: [(&[&str], &str); 13] = [
+/// Values for the formats that the provider compares or validates.
+const FORMATS: [(&[&str], &str); 7] = [
     (&["date-time"], "2024-05-01T12:00:00Z"),
     (&["date"], "2024-05-01"),
+    (&["email", "idn-email"], "someone@example.com"),
+    (&["hostname", "idn-hostname"], "www.example.com"),
+    (&["uri", "url", "iri"], "https://example.com/"),
+    (&["uuid"], "6f1b2c3d-4e5f-4a6b-8c7d-9e0f1a2b3c4d"),
+    (&["ipv4"], "192.0.2.1"),
+];
+
+/// Values for the other formats of JSON Schema and of the OpenAPI format registry.
+const OTHER_FORMATS: [(&[&str], &str); 7] = [
     (&["time"], "12:00:00Z"),
     (&["time-local", "partial-time"], "12:00:00"),
     (&["date-time-local"], "2024-05-01T12:00:00"),
     (&["http-date"], "Wed, 01 May 2024 12:00:00 GMT"),
-    (&["email", "idn-email"], "someone@example.com"),
-    (&["hostname", "idn-hostname"], "www.example.com"),
     (
-        &[
-            "uri",
-            "url",
-            "iri",
-            "uri-reference",
-            "iri-reference",
-            "uri-template",
-        ],
+        &["uri-reference", "iri-reference", "uri-template"],
         "https://example.com/",
     ),
-    (&["uuid"], "6f1b2c3d-4e5f-4a6b-8c7d-9e0f1a2b3c4d"),
-    (&["ipv4"], "192.0.2.1"),
     (&["json-pointer"], "/example"),
     (&["media-range"], "text/plain"),
 ];
+
+/// A value of a format that the provider does not know.
+pub fn of_other_format(format: &str) -> Option<&'static str> {
+    let (_, value) = OTHER_FORMATS
+        .iter()
+        .find(|(names, _)| names.contains(&format))?;
+    Some(value)
+}
 
 /// A value that the schema lists, also beside a free string, or else one of its format.
 pub fn string(api: &Api, schema: &Schema) -> Option<String> {
     let of_format = || {
         FORMATS
             .iter()
+            .chain(&OTHER_FORMATS)
             .find(|(names, _)| names.contains(&schema.format.as_str()))
     };
     let listed = schema

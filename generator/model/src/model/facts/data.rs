@@ -99,6 +99,21 @@ pub struct PageText<'a> {
     pub text: &'a str,
 }
 
+/// The `title` of a property that has no description.
+#[derive(Debug, PartialEq)]
+pub struct Title<'a>(pub &'a str);
+
+/// A string format that the provider neither validates nor compares, such as `time`.
+#[derive(Debug, PartialEq)]
+pub struct OtherFormat<'a> {
+    pub format: &'a str,
+    pub example: &'a str,
+}
+
+/// The variants of a merged union that have an argument.
+#[derive(Debug, PartialEq)]
+pub struct InVariants<'a>(pub Vec<&'a str>);
+
 /// The document's example of the create request, with the names of attributes.
 #[derive(Debug, PartialEq)]
 pub struct RequestExample(pub Json);

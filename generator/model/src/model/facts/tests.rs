@@ -1,9 +1,9 @@
 //! Pins the texts in which released models store data.
 
 use super::data::{
-    DocumentedNames, EntryDigests, ImportExample, InferredName, MappedByRule, MappedEntry,
-    MappedReference, Noun, PageText, Paired, PathPattern, RefersTo, RequestExample, SplitVariant,
-    VendorExtension,
+    DocumentedNames, EntryDigests, ImportExample, InVariants, InferredName, MappedByRule,
+    MappedEntry, MappedReference, Noun, OtherFormat, PageText, Paired, PathPattern, RefersTo,
+    RequestExample, SplitVariant, Title, VendorExtension,
 };
 use crate::model::{Attribute, Page, Reason, Resource};
 use serde_json::json;
@@ -77,6 +77,18 @@ fn mapped_keys_and_references() {
 fn each_reader_takes_only_its_own_reason() {
     let digests = BTreeMap::from([("at".into(), "0a".into()), ("id".into(), "1b".into())]);
     let all = [
+        pin!(Title("Is a token"), "page.title: Is a token"),
+        pin!(
+            OtherFormat {
+                format: "time",
+                example: "12:00:00Z"
+            },
+            "page.format: it has the format `time`, as `12:00:00Z` does"
+        ),
+        pin!(
+            InVariants(vec!["cat", "dog"]),
+            "page.variants: of the variants, it is only in `cat`, `dog`"
+        ),
         pin!(
             SplitVariant {
                 variant: "cat",

@@ -3,9 +3,9 @@
 //! Released models have these sentences, so they are a stored format. Do not reword them: `tests` pins each.
 
 use super::data::{
-    DocumentedNames, EntryDigests, ImportExample, InferredName, MappedByRule, MappedEntry,
-    MappedReference, Noun, PageText, Paired, PathPattern, RefersTo, RequestExample, SplitVariant,
-    VendorExtension,
+    DocumentedNames, EntryDigests, ImportExample, InVariants, InferredName, MappedByRule,
+    MappedEntry, MappedReference, Noun, OtherFormat, PageText, Paired, PathPattern, RefersTo,
+    RequestExample, SplitVariant, Title, VendorExtension,
 };
 use super::{Fact, Topic};
 use crate::model::Reason;
@@ -235,6 +235,42 @@ impl<'a> Stored<'a> for PageText<'a> {
         let stored = reason.text_of(Fact::PageText)?;
         let (attribute, text) = stored.strip_prefix('`')?.split_once("`: ")?;
         Some(Self { attribute, text })
+    }
+}
+
+impl<'a> Stored<'a> for Title<'a> {
+    fn write(self) -> Reason {
+        Fact::Title.because(self.0)
+    }
+
+    fn read(reason: &'a Reason) -> Option<Self> {
+        reason.text_of(Fact::Title).map(Self)
+    }
+}
+
+impl<'a> Stored<'a> for OtherFormat<'a> {
+    fn write(self) -> Reason {
+        let Self { format, example } = self;
+        Fact::OtherFormat.because(format!("it has the format `{format}`, as `{example}` does"))
+    }
+
+    fn read(reason: &'a Reason) -> Option<Self> {
+        let mut names = reason.names_of(Fact::OtherFormat)?;
+        let (format, example) = (names.next()?, names.next()?);
+        Some(Self { format, example })
+    }
+}
+
+impl<'a> Stored<'a> for InVariants<'a> {
+    fn write(self) -> Reason {
+        Fact::InVariants.because(format!(
+            "of the variants, it is only in {}",
+            quoted(&self.0)
+        ))
+    }
+
+    fn read(reason: &'a Reason) -> Option<Self> {
+        Some(Self(reason.names_of(Fact::InVariants)?.collect()))
     }
 }
 

@@ -9,9 +9,16 @@ use std::fmt::Write as _;
 /// Nobody reads a longer pattern.
 const LONGEST_PATTERN: usize = 200;
 
+/// The ends of the 32-bit and 64-bit integers, and of those that JavaScript keeps exact, as powers of two.
+const INTEGER_BITS: [i32; 5] = [31, 32, 53, 63, 64];
+
 /// One sentence each for a collection, its keys and its values.
 pub fn sentences(attribute: &Attribute) -> Vec<String> {
-    let validators = Vec::from_iter(&attribute.validators);
+    let validators: Vec<&Validator> = attribute
+        .validators
+        .iter()
+        .filter(|validator| !is_limit_of_type(validator))
+        .collect();
     let of_keys = Vec::from_iter(validators.iter().filter_map(|one| match one {
         Validator::Keys(inner) => Some(&**inner),
         _ => None,
@@ -37,6 +44,26 @@ pub fn sentences(attribute: &Attribute) -> Vec<String> {
         .filter(|(_, limits)| !limits.is_empty())
         .map(|(subject, limits)| format!("{subject} {}.", series(&limits, "and")))
         .collect()
+}
+
+/// Whether a framework has derived the limit from the type that stores the value, as `maximum: 2147483647`.
+fn is_limit_of_type(validator: &Validator) -> bool {
+    let number = |bound: &str| bound.parse::<f64>().unwrap_or_default();
+    // Tools round the largest integers as a float does, and the limits of floats lie beyond them all.
+    let is_end = |magnitude: f64| {
+        magnitude > 2_f64.powi(64)
+            || INTEGER_BITS
+                .iter()
+                .any(|bits| magnitude == 2_f64.powi(*bits))
+    };
+    match validator {
+        Validator::AtLeast(bound) => is_end(-number(bound)) || is_end(1.0 - number(bound)),
+        Validator::GreaterThan(bound) => is_end(-number(bound)),
+        Validator::AtMost(bound) => is_end(number(bound) + 1.0),
+        Validator::LessThan(bound) => is_end(number(bound)),
+        Validator::LengthAtMost(most) | Validator::SizeAtMost(most) => is_end(*most as f64 + 1.0),
+        _ => false,
+    }
 }
 
 fn size_limits(validators: &[&Validator], singular: &str, plural: &str) -> Vec<String> {

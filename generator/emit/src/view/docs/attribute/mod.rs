@@ -1,6 +1,7 @@
-//! Composes the description of one attribute on a registry page: the OpenAPI description, a link to the resource that
-//! it refers to, its allowed values, its limits and its rules.
+//! Composes the description of one attribute on a registry page: the OpenAPI description or title, the resource that it
+//! refers to or else its format, its allowed values, its limits and its rules.
 
+mod format;
 mod limits;
 mod rules;
 #[cfg(test)]
@@ -11,10 +12,11 @@ mod unexplained;
 pub use text::{append, blocks};
 
 use super::Documentation;
-use super::lead::stems;
+use super::lead::{indefinite, stems};
 use super::markdown::{Block, code};
 use super::prose::line;
-use crate::model::{Attribute, Fact, Operation, Page, Presence};
+use crate::model::data::Title;
+use crate::model::{Attribute, Fact, Kind, Operation, Page, Presence, Reason};
 use crate::view::references::parents::Target;
 use crate::view::references::{self, Site};
 use std::collections::{BTreeMap, HashMap};
@@ -90,7 +92,7 @@ impl Owner<'_> {
         blocks
     }
 
-    /// The document's description or else a generated one, with a link if the attribute is a reference.
+    /// The document's description or else a generated one, followed by the target of a reference or the argument's format.
     fn description(&self, entry: &Entry<'_>) -> Vec<Block> {
         let (site, attribute) = (self.in_object(entry.site), entry.attribute);
         let is_root = entry.site.object.is_empty();
@@ -117,20 +119,32 @@ impl Owner<'_> {
                 .references
                 .target(self.type_name, site, attribute)
         });
-        let is_key =
-            is_borrowed || is_in_path || target.is_some() || references::is_collapsed(attribute);
-        if blocks.is_empty()
-            && let Some(sentence) = self.describe_by_name(site, attribute, target, is_key)
-        {
-            return vec![Block::Paragraph(sentence)];
+        if let Some(target) = target {
+            append(&mut blocks, &self.reference(attribute, target));
+            return blocks;
         }
-        if let Some((target, _)) = target {
-            append(
-                &mut blocks,
-                &format!("See {}.", self.docs.link(&code(target), target)),
-            );
+        let is_key = is_borrowed || is_in_path || references::is_collapsed(attribute);
+        if blocks.is_empty() {
+            let sentence = self.describe_by_name(site, attribute, is_key);
+            blocks.extend(sentence.map(Block::Paragraph));
+        }
+        if entry.is_argument
+            && let Some(sentence) = format::sentence(site.name, attribute)
+        {
+            append(&mut blocks, &sentence);
         }
         blocks
+    }
+
+    /// "The `id` of an [`acme_track`](…)."
+    fn reference(&self, attribute: &Attribute, (target, key): Target<'_>) -> String {
+        let with_article = indefinite(&target.replace('_', " "));
+        let article = match attribute.kind {
+            Kind::List(_) | Kind::Set(_) => "each",
+            _ => with_article.split(' ').next().unwrap_or_default(),
+        };
+        let link = self.docs.link(&code(target), target);
+        format!("The {} of {article} {link}.", code(key))
     }
 
     /// Makes the site relative to one object of the type, by removing a data source's list from its address.
@@ -157,15 +171,18 @@ fn describes_filter(name: &str, description: &str) -> bool {
         && stems(name).iter().all(|word| criterion.contains(word))
 }
 
-/// The words of the document or the mapping about the attribute itself.
+/// The words of the document or the mapping about the attribute itself: its description, or else its title.
 pub fn own_description(attribute: &Attribute) -> &str {
     let (text, _) = attribute.description_and_default();
     if text.is_empty() && attribute.inline {
         // The page does not show a variant's discriminator.
         let mut members = attribute.kind.members();
-        let constant = members.find(|one| one.presence == Presence::Constant);
-        return constant.map_or("", |one| &one.description);
+        let constant = members.find(|member| member.presence == Presence::Constant);
+        return constant.map_or("", |constant| &constant.description);
     }
     let is_foreign = attribute.is(Fact::BorrowedDescription) || text == Page::UNDESCRIBED;
-    if is_foreign { "" } else { text }
+    if text.is_empty() || is_foreign {
+        return Reason::find(&attribute.reasons).map_or("", |Title(title)| title);
+    }
+    text
 }

@@ -1,11 +1,13 @@
-//! Generates the sentences that follow an argument's description on a registry page: relations to other arguments,
-//! limits, an example, the default, the changes that force replacement, and the allowed values. Rules for all arguments
+//! Generates the sentences that follow an argument's description on a registry page: its variant, relations to other
+//! arguments, limits, the default, the changes that force replacement, and the allowed values. Rules for all arguments
 //! are in the guide to resource behavior instead.
 
 use super::limits;
-use crate::model::{Attribute, Change, Fact, Kind, Literal, Validator};
+use crate::model::data::InVariants;
+use crate::model::{Attribute, Change, Fact, Kind, Literal, Presence, Reason, Validator};
+use crate::naming::fold;
 use crate::view::docs::prose::{code, series};
-use crate::view::examples::{literals, sample};
+use crate::view::examples::sample;
 use std::collections::BTreeSet;
 
 pub fn sentences(name: &str, attribute: &Attribute) -> impl Iterator<Item = String> {
@@ -20,9 +22,10 @@ pub fn sentences(name: &str, attribute: &Attribute) -> impl Iterator<Item = Stri
             describe_change(change, &attribute.kind)
         )
     });
-    relations
+    variant(name, attribute)
+        .into_iter()
+        .chain(relations)
         .chain(limits::sentences(attribute))
-        .chain(example(name, attribute))
         .chain(default(attribute))
         .chain(replacements)
         .chain(effect_on_element(attribute))
@@ -98,20 +101,34 @@ fn relation(name: &str, validator: &Validator) -> Option<String> {
     })
 }
 
-/// The "Example:" sentence, if it shows more than the type, the allowed values and the description do.
-fn example(name: &str, attribute: &Attribute) -> Option<String> {
-    let value = literals::illustration(name, attribute)?;
-    let (description, server_default) = attribute.description_and_default();
-    let lower = description.to_ascii_lowercase();
-    let has_default = attribute.default.is_some() || server_default.is_some();
-    let is_free_text =
-        ["name", "description", "display_name", "title"].contains(&name) && value.contains(' ');
-    let is_shown = is_free_text
-        || has_default
-        || ["example", "e.g.", "such as", "yyyy"]
-            .iter()
-            .any(|one| lower.contains(one));
-    (!is_shown).then(|| format!("Example: {}.", code(&value)))
+/// The variants of a merged union that have the argument, or the discriminator's value that a variant stands for.
+fn variant(name: &str, attribute: &Attribute) -> Option<String> {
+    if let Some(InVariants(labels)) = Reason::find(&attribute.reasons) {
+        let labels: Vec<String> = labels.into_iter().map(code).collect();
+        return Some(format!("Only for the variant {}.", series(&labels, "or")));
+    }
+    if !attribute.is_form() {
+        return None;
+    }
+    let mut constants = attribute
+        .kind
+        .members()
+        .filter(|member| member.presence == Presence::Constant);
+    match (constants.next()?, constants.next()) {
+        (
+            Attribute {
+                wire,
+                default: Some(Literal::String(value)),
+                ..
+            },
+            None,
+        ) if fold(value) != fold(name) => Some(format!(
+            "The variant whose {} is {} in the API.",
+            code(wire),
+            code(value)
+        )),
+        _ => None,
+    }
 }
 
 fn default(attribute: &Attribute) -> Option<String> {

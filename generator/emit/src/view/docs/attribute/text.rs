@@ -99,7 +99,7 @@ pub fn append(blocks: &mut Vec<Block>, sentence: &str) {
 }
 
 fn end_sentence(text: &mut String) {
-    let inside = text.trim_end_matches(['*', '"', '\'', ')']);
+    let inside = text.trim_end_matches(['*', '"', '\'', ')', '”', '’']);
     let is_open = inside.ends_with(|last: char| {
         last.is_ascii_alphanumeric() || last.is_lowercase() || "]`/%>}".contains(last)
     });

@@ -4,24 +4,16 @@
 use super::Owner;
 use crate::model::{Attribute, Kind};
 use crate::naming;
-use crate::view::docs::lead::{plural, stems};
-use crate::view::docs::markdown::code;
-use crate::view::references::parents::Target;
-use crate::view::references::{self, Site};
-use tfsdk_conventions::id;
+use crate::view::docs::lead::plural;
+use crate::view::references::Site;
 
 impl Owner<'_> {
-    /// `target` is the resource that the attribute refers to, if any.
     pub(super) fn describe_by_name(
         &self,
         site: Site<'_>,
         attribute: &Attribute,
-        target: Option<Target<'_>>,
         is_key: bool,
     ) -> Option<String> {
-        if let Some(target) = target {
-            return Some(self.reference(site, attribute, target));
-        }
         let noun = Some(&self.noun).filter(|noun| site.object.is_empty() && !noun.is_empty());
         let own = |start: &str, end: &str| Some(format!("{start} the {}{end}.", noun?));
         let was = if self.noun.ends_with('s') && plural(&self.noun) == self.noun {
@@ -57,60 +49,6 @@ impl Owner<'_> {
             }
             _ => None,
         }
-    }
-
-    /// "The ID of the [site](…)." or "The ID of the owner ([`acme_user`](…))."
-    fn reference(
-        &self,
-        site: Site<'_>,
-        attribute: &Attribute,
-        (target, key): Target<'_>,
-    ) -> String {
-        let name = naming::singular(site.name);
-        let split = name
-            .rsplit_once('_')
-            .filter(|(_, last)| id::OPAQUE.contains(last) || id::is_name(last));
-        let stem = split.map_or(name.as_str(), |(stem, _)| stem);
-        let key = match split
-            .map_or(key, |(_, last)| last)
-            .rsplit('_')
-            .next()
-            .unwrap_or_default()
-        {
-            last if id::OPAQUE.contains(&last)
-                && (split.is_some() || !references::is_in_path(attribute)) =>
-            {
-                "ID"
-            }
-            last if id::is_name(last) || last == "number" => last,
-            _ if attribute.kind == Kind::Integer => "ID",
-            _ => "identifier",
-        };
-        let noun = self.docs.leads.noun(target);
-        let is_role = !references::is_in_path(attribute)
-            && !id::OPAQUE.contains(&stem)
-            && stems(stem)
-                .iter()
-                .any(|word| !stems(target).contains(word) && !stems(&noun).contains(word));
-        let counted = |words: &str| {
-            if is_many(attribute) {
-                plural(words)
-            } else {
-                words.to_owned()
-            }
-        };
-        let object = match self.role(stem).filter(|_| is_role) {
-            Some(role) => format!(
-                "{} ({})",
-                counted(&role),
-                self.docs.link(&code(target), target)
-            ),
-            None => self.docs.link(&counted(&noun), target),
-        };
-        format!(
-            "The {key}{} of the {object}.",
-            if is_many(attribute) { "s" } else { "" }
-        )
     }
 
     /// The words of `stem`, unless they are no noun, as in `created_by`, or the path of a flattened property.

@@ -7,7 +7,7 @@ mod inherited;
 mod logins;
 mod vocabulary;
 
-pub use grammar::{plural, stems};
+pub use grammar::{indefinite, plural, stems};
 pub use inherited::LEAST_SHARED;
 
 use super::markdown::{Block, Links, parse, print};
@@ -18,7 +18,7 @@ use crate::model::{
 use crate::naming;
 use crate::view::name::without_prefix;
 use crate::view::references::parents::Parents;
-use grammar::{indefinite, inflected, with_article};
+use grammar::{inflected, with_article};
 use std::collections::{BTreeMap, HashSet};
 use tfsdk_conventions::Template;
 use tfsdk_conventions::id;

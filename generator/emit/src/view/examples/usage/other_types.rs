@@ -67,7 +67,7 @@ impl Usage<'_> {
     fn call<'s>(&'s self, subject: Subject<'s>) -> (Configuration<'s>, String) {
         let mut configuration = self.start(subject.type_name);
         let members = sample::members(subject.attributes, 0);
-        let members = configuration.arguments(&subject, members, None, &Json::Null);
+        let members = configuration.arguments(&subject, members, None, &Json::Null, &Json::Null);
         (configuration, example::body(&members))
     }
 }
