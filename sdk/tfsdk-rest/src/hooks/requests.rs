@@ -303,6 +303,11 @@ impl Rewrite for Rewriter<'_> {
         self.apply(self.of_body(), body)
     }
 
+    fn mentions(&self, property: &str) -> bool {
+        let mut expressions = self.of_object().into_iter().chain(self.of_body());
+        expressions.any(|expression| expression.mentions(property))
+    }
+
     fn may_be_stored(&self, name: &str) -> bool {
         let original = self
             .evidence

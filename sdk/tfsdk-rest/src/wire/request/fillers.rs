@@ -1,10 +1,11 @@
 //! Fills a partial body up with the unchanged values, which an expression for the whole object may need, and takes them out
-//! of its result. Those that it has moved or modified stay. An unchanged secret would undo a rotation that no read shows, so
+//! of its result. Those that it has moved, modified or added itself stay. An unchanged secret would undo a rotation that no read shows, so
 //! it leaves in more cases:
 //!
 //! | The expression, for a change of `name` | The unchanged `note` | The unchanged `password` |
 //! | --- | --- | --- |
 //! | `.` | Leaves | Leaves |
+//! | `.note = $plan.note` | Stays | Leaves |
 //! | `map_values(@base64)` | Stays | Leaves |
 //! | `{changes: .}` | Stays | Leaves, unless reads have `changes` too: the server may then replace that object |
 //! | `.login = {note, password}` | Stays in `login` | Stays in `login` |
@@ -12,6 +13,7 @@
 use super::decision::Decision;
 use super::rewrite::Rewrite;
 use crate::value::{places, pointer};
+use std::collections::BTreeSet;
 use tfsdk::value::json::Json;
 
 #[derive(Default)]
@@ -22,6 +24,8 @@ pub(super) struct Fillers {
     secrets: Vec<String>,
     /// The names of the properties of the filled object.
     names: Vec<String>,
+    /// The object with the added values.
+    filled: Json,
 }
 
 impl Fillers {
@@ -42,6 +46,7 @@ impl Fillers {
         fillers
             .names
             .extend(properties.map(|(name, _)| name.clone()));
+        fillers.filled = partial.clone();
         fillers
     }
 
@@ -64,19 +69,52 @@ impl Fillers {
 
     /// Takes them out of `body`, which `rewrite` has made of the object in the envelope `wraps`.
     pub(super) fn remove(self, rewrite: &dyn Rewrite, body: &mut Json, wraps: &str) {
-        self.remove_secrets(rewrite, body, wraps);
+        let added = self.added_by(rewrite, body, wraps);
+        self.remove_secrets(rewrite, body, wraps, &added);
         let envelope = pointer::of(wraps);
-        for (place, value) in self.values {
-            let place = format!("{envelope}{place}");
-            if body.pointer(&place) == Some(&value) {
-                pointer::remove(body, &place);
+        for (place, value) in &self.values {
+            let in_body = format!("{envelope}{place}");
+            if !added.contains(place.as_str()) && body.pointer(&in_body) == Some(value) {
+                pointer::remove(body, &in_body);
             }
         }
     }
 
-    fn remove_secrets(&self, rewrite: &dyn Rewrite, body: &mut Json, wraps: &str) {
+    /// The pointers of the values that `body` would have without their filler too, because the expression adds them.
+    fn added_by(&self, rewrite: &dyn Rewrite, body: &Json, wraps: &str) -> BTreeSet<&str> {
+        // Each named value is tried alone, since the expression may fail without the others.
+        let places = self.values.iter().map(|(place, _)| place.as_str());
+        let (named, others): (Vec<&str>, Vec<&str>) = places.partition(|place| {
+            let property = place.rsplit('/').next().unwrap_or_default();
+            rewrite.mentions(&pointer::unescape(property))
+        });
+        let trials = named.chunks(1).chain([others.as_slice()]);
+        let envelope = pointer::of(wraps);
+        let mut added = BTreeSet::new();
+        for places in trials.filter(|places| !places.is_empty()) {
+            let mut object = self.filled.clone();
+            for place in places {
+                pointer::remove(&mut object, place);
+            }
+            let without = rewritten(rewrite, object, wraps).unwrap_or_default();
+            added.extend(places.iter().copied().filter(|place| {
+                let place = format!("{envelope}{place}");
+                let sent = body.pointer(&place);
+                sent.is_some_and(|value| !value.is_null()) && sent == without.pointer(&place)
+            }));
+        }
+        added
+    }
+
+    fn remove_secrets(
+        &self,
+        rewrite: &dyn Rewrite,
+        body: &mut Json,
+        wraps: &str,
+        added: &BTreeSet<&str>,
+    ) {
         let mut secrets = Vec::from_iter(&self.values);
-        secrets.retain(|(place, _)| self.has_secret(place));
+        secrets.retain(|(place, _)| self.has_secret(place) && !added.contains(place.as_str()));
         if secrets.is_empty() {
             return;
         }
@@ -116,7 +154,11 @@ impl Fillers {
         for (place, value) in &self.values {
             object.insert(place, value.clone());
         }
-        let object = rewrite.object(object).ok()?;
-        rewrite.body(pointer::wrap(wraps, object)).ok()
+        rewritten(rewrite, object, wraps)
     }
+}
+
+fn rewritten(rewrite: &dyn Rewrite, object: Json, wraps: &str) -> Option<Json> {
+    let object = rewrite.object(object).ok()?;
+    rewrite.body(pointer::wrap(wraps, object)).ok()
 }

@@ -43,6 +43,11 @@ pub(crate) trait Rewrite: std::fmt::Debug {
     /// Takes and returns null for no body.
     fn body(&self, body: Json) -> Result<Json, Failure>;
 
+    /// Whether [`Self::object`] or [`Self::body`] has the name of this property.
+    fn mentions(&self, _property: &str) -> bool {
+        false
+    }
+
     /// Whether the server's object may have this top-level property, as far as the read before the request shows.
     fn may_be_stored(&self, _name: &str) -> bool {
         true
