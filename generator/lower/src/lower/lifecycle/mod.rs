@@ -5,7 +5,7 @@
 //! | How is an update sent? | `update`, `stated_update`, `rename`, `version_field` |
 //! | Which arguments stay out of it? | `create_options` |
 //! | Which requests follow a write? | `then`, `members`, `subpaths`, `switches`, `stated_parameters` |
-//! | When is the object ready? | `wait`, `status`, `polling`, `task_waits` |
+//! | When is the object ready? | `wait`, `status`, `lost_status`, `polling`, `task_waits` |
 //! | How is it destroyed, and when is it gone? | `destroy`, `element_delete`, `soft_delete` |
 //! | Which writes run one at a time? | `lock` |
 //! | Where does hand-written code run? | `hooks` |
@@ -15,6 +15,7 @@ pub mod destroy;
 pub mod element_delete;
 pub mod hooks;
 mod lock;
+mod lost_status;
 mod members;
 pub mod polling;
 mod rename;

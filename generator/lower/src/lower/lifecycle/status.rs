@@ -5,7 +5,11 @@ use crate::fit::body::Body;
 use crate::infer::wording;
 use crate::lexicon;
 use crate::lexicon::states::{self, State, States};
-use crate::model::{Attribute, AttributeMap, Kind, Presence};
+use crate::lower::decided;
+use crate::lower::field::steps_of;
+use crate::mapping::keys::AttributeKey;
+use crate::model::{Attribute, AttributeMap, Direction, Fact, Kind, Presence};
+use crate::naming;
 use crate::openapi::{Api, Operation, Schema};
 use std::rc::Rc;
 use tfsdk_conventions::{id, is_listed};
@@ -27,9 +31,8 @@ pub struct Outcomes {
 /// The statuses of the resource `name`, at the top or one object down, the plainest first.
 pub fn find(api: &Api, name: &str, read: &Schema, attributes: &AttributeMap) -> Vec<Status> {
     let mut all = Vec::new();
-    for (address, chain) in computed_strings(attributes) {
-        let last = address.rsplit(['.', '_']).next().unwrap_or_default();
-        if !is_listed(last, lexicon::states::STATUS_NOUNS) || !states::is_own(api, name, &address) {
+    for (address, chain) in server_strings(attributes) {
+        if !shows_status(api, name, &address, &chain) {
             continue;
         }
         let object = Body::of([Rc::new(read.clone())]);
@@ -48,10 +51,51 @@ pub fn find(api: &Api, name: &str, read: &Schema, attributes: &AttributeMap) -> 
     all
 }
 
-/// Their addresses, each with the attributes that lead to it.
-fn computed_strings(attributes: &AttributeMap) -> Vec<(String, Vec<&Attribute>)> {
-    let is_wanted = |one: &Attribute| {
-        one.kind == Kind::String && one.presence == Presence::Computed && one.is_readable()
+/// Whether an attribute at `address` would be the status of the resource `name`.
+pub fn is_status(api: &Api, name: &str, address: &str) -> bool {
+    let last = address.rsplit(['.', '_']).next().unwrap_or_default();
+    is_listed(last, lexicon::states::STATUS_NOUNS) && states::is_own(api, name, address)
+}
+
+/// The address that the property at `path` has without a mapping.
+pub fn address_of(path: &[String]) -> String {
+    let names: Vec<_> = path
+        .iter()
+        .map(|step| naming::attribute(step).unwrap_or_default())
+        .collect();
+    names.join(".")
+}
+
+/// By its name, or by that of its property: a `rename` or a `from` does not change what the values mean.
+fn shows_status(api: &Api, name: &str, address: &str, chain: &[&Attribute]) -> bool {
+    let is_computed = chain
+        .last()
+        .is_some_and(|own| own.presence == Presence::Computed);
+    if is_computed && is_status(api, name, address) {
+        return true;
+    }
+    let is_mapped = chain
+        .iter()
+        .any(|own| own.is(Fact::MappedFrom) || decided::has_key(own, AttributeKey::Rename));
+    let path: Vec<_> = chain.iter().flat_map(|own| steps_of(&own.wire)).collect();
+    is_mapped
+        && !chain.iter().any(|own| is_converted(own))
+        && is_status(api, name, &address_of(&path))
+}
+
+fn is_converted(attribute: &Attribute) -> bool {
+    let [read_as, _] = attribute.encodings();
+    read_as.is_some() || attribute.expression(Direction::FromResponse).is_some()
+}
+
+/// The addresses of the strings whose property only the server sets, each with the attributes that lead to it.
+fn server_strings(attributes: &AttributeMap) -> Vec<(String, Vec<&Attribute>)> {
+    let is_wanted = |own: &Attribute| {
+        // Such as `power: {from: status}`.
+        let is_sent_elsewhere =
+            own.is(Fact::MappedFrom) && own.request_path() != steps_of(&own.wire);
+        let is_of_server = own.presence == Presence::Computed || is_sent_elsewhere;
+        own.kind == Kind::String && is_of_server && own.is_readable()
     };
     let mut all = Vec::new();
     for (name, outer) in attributes {

@@ -4,7 +4,7 @@
 
 use super::polling::Polling;
 use super::status::Outcomes;
-use super::{lock, task_waits, then};
+use super::{lock, lost_status, task_waits, then};
 use crate::diagnostic::{Code, Diagnostic, Sink};
 use crate::infer::{self, keywords};
 use crate::lexicon::states;
@@ -59,6 +59,15 @@ pub fn decide(
         }
         None => inferred(facts, reasons),
     };
+    let is_create_awaited = waits
+        .iter()
+        .any(|wait| wait.after.contains(&LifeStep::Create));
+    if let Some(entry) = entry
+        && stated.is_none()
+        && !is_create_awaited
+    {
+        lost_status::report(facts, entry, sink);
+    }
     let may_wait = !waits.is_empty() || task_waits::may_start_task(facts);
     let default = may_wait.then_some(DEFAULT_TIMEOUT);
     let timeouts = timeouts(facts, mapping, entry, default, reasons, sink);
