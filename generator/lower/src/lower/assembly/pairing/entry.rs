@@ -1,5 +1,6 @@
 //! Merges the mapping entry that the pairing search produced for a resource with the user's entry, whose keys win.
 
+use crate::fit::body::Body;
 use crate::fit::paths;
 use crate::infer::{self, Proposal};
 use crate::lower::context::Context;
@@ -8,6 +9,7 @@ use crate::lower::reference::{lookup, stated_path};
 use crate::mapping::{Id, Mapping, OperationMapping, ResourceMapping};
 use crate::model::data::Paired;
 use crate::model::{Reason, Told};
+use crate::naming;
 use crate::openapi::Operation;
 use crate::source::Sources;
 
@@ -27,10 +29,8 @@ pub fn with_paired(
         .create
         .as_ref()
         .filter(|step| has_call(step, proposal.create))?;
-    if let Some(id) = user_entry.and_then(|entry| entry.identity.id.as_ref())
-        && let Id::Attributes(names) = &id.value
-    {
-        release_keys(context, proposal, &mut paired, names.len());
+    if let Some(id) = user_entry.and_then(|entry| entry.identity.id.as_ref()) {
+        release_keys(context, proposal, &mut paired, &id.value);
     }
     let mut entry = user_entry
         .cloned()
@@ -67,14 +67,13 @@ pub fn with_paired(
     Some(entry)
 }
 
-/// Restores the document's names for the last `count` parameters of the item's path, which the user's `id` fills. The
+/// Restores the document's names for the last parameters of the item's path, which the user's `id` fills. The
 /// search has written its own keys there, as in `/jobs/{id}` for `/jobs/{job}`, and a placeholder would win over `id`.
-fn release_keys(
-    context: Context<'_>,
-    proposal: &Proposal,
-    paired: &mut ResourceMapping,
-    count: usize,
-) {
+fn release_keys(context: Context<'_>, proposal: &Proposal, paired: &mut ResourceMapping, id: &Id) {
+    let count = match id {
+        Id::Attributes(names) => names.len(),
+        Id::Told(_) => 1,
+    };
     let (item, step) = match proposal.read {
         Some(read) => (Some(read), &paired.read),
         None => (proposal.delete, &paired.delete),
@@ -86,6 +85,9 @@ fn release_keys(
     let last = Vec::from_iter(infer::parameters(&item.path).into_iter().rev().take(count));
     let mut keys = stated_path::bound(step.as_ref(), item);
     keys.retain(|parameter, _| last.contains(parameter));
+    if let Id::Told(told) = id {
+        keys.retain(|_, key| is_other_argument(context, proposal, paired, key, told));
+    }
     for (step, index) in [
         (&mut paired.read, proposal.read),
         (&mut paired.update, proposal.update),
@@ -104,6 +106,28 @@ fn release_keys(
             }
         }
     }
+}
+
+/// Whether the search's `key` is an argument of the create, such as `name`, although the id is `told` elsewhere, such as at
+/// `/metadata/guid`.
+fn is_other_argument(
+    context: Context<'_>,
+    proposal: &Proposal,
+    paired: &ResourceMapping,
+    key: &str,
+    told: &Told,
+) -> bool {
+    let is_key = |property: &str| naming::fold(property) == naming::fold(key);
+    if let Told::Answer(pointer) = told
+        && pointer.rsplit('/').next().is_some_and(is_key)
+    {
+        return false;
+    }
+    let api = context.api;
+    let wrap = paired.create.as_ref().and_then(|step| step.wrap.as_deref());
+    let create = context.operation(proposal.create);
+    let request = Body::request(api, create, wrap.unwrap_or_default());
+    request.names(api).iter().any(|property| is_key(property))
 }
 
 /// Whether the search has found the `id` at a path that the document lacks, such as a key of a map, or in place of a
