@@ -42,10 +42,21 @@ impl Settings<'_> {
         overrides.mentioned.extend(self.placeholders());
     }
 
-    /// Whether an entry or a rule keeps inference from changing the role of the attribute `name`.
+    /// Whether an entry or a rule keeps inference from changing the role of the attribute `name`. A wildcard such as
+    /// `pet:*` is about the attributes with the roles that they have without it, unless it has `inferred: undo`.
     pub fn mentions(&self, attributes: &AttributeMap, name: &str) -> bool {
-        let entry = self.entry_for(attributes, name);
-        entry.as_ref().is_some_and(decided::counts_as_mention)
+        let Some(combined) = self.entry_for(attributes, name) else {
+            return false;
+        };
+        let of_rules = self
+            .rules
+            .iter()
+            .map(|tracked| tracked.rule)
+            .filter(|rule| rule.matches_attribute(name) && rule.spells_out(name))
+            .map(|rule| &rule.settings);
+        let mut by_name = of_rules.chain(self.entry_at(name));
+        !decided::keeps_inferred(&combined)
+            || (decided::is_argument(&combined) && by_name.any(decided::is_argument))
     }
 
     /// The attribute at `address` as the entries and rules will leave it.

@@ -55,6 +55,8 @@ struct Tracked<'a> {
     fitted: RefCell<BTreeSet<String>>,
     /// For a rule with `write_only`, the resources and addresses that it has matched.
     matched: RefCell<BTreeSet<(String, String)>>,
+    /// The resources in which a key such as `from` has shaped an attribute.
+    placed_in: RefCell<BTreeSet<String>>,
 }
 
 impl Tracked<'_> {
@@ -107,6 +109,7 @@ impl<'a> Rules<'a> {
             reach: Cell::new(Reach::Nothing),
             fitted: RefCell::default(),
             matched: RefCell::default(),
+            placed_in: RefCell::default(),
         };
         Self {
             api,
@@ -193,6 +196,9 @@ impl<'a> Rules<'a> {
                             Some(same) if same == wanted => {
                                 "rules match the name that an attribute has without `rename`"
                                     .to_owned()
+                            }
+                            None if let Some(from) = &rule.settings.from => {
+                                format!("to rename the property `{from}`, write `rename_from`")
                             }
                             nearest => meant(nearest),
                         },

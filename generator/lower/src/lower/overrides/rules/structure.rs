@@ -1,15 +1,16 @@
 //! Applies the keys of rules that act before attributes exist (`from`, `to`, `read`, `variants`, `max_depth`, `order`),
 //! add an attribute (`extra`), or concern the whole resource (`rename`, `own`, `version`).
 
-use super::{Entries, Owner, Reach, Settings, condition, fit};
+use super::{Entries, Owner, Reach, Settings, Tracked, condition, fit};
 use crate::diagnostic::Sink;
 use crate::lower::attribute::address;
 use crate::lower::attribute::scope::Scope;
 use crate::lower::attribute::tree::AttributeTree;
 use crate::lower::attribute::tree_overrides::TreeOverrides;
 use crate::lower::field::per_body::Shapes;
+use crate::lower::field::steps_of;
 use crate::mapping::{AttributeMapping, ResourceMapping, combine};
-use crate::model::{AttributeMap, Kind};
+use crate::model::{Attribute, AttributeMap, Kind};
 use std::rc::Rc;
 
 fn shapes_the_tree(entry: &AttributeMapping) -> bool {
@@ -38,10 +39,11 @@ impl Settings<'_> {
     /// Returns `scope` with the rules' `from`, `to`, `read`, `variants`, `max_depth` and `order`. To match their patterns,
     /// the attributes are first lowered without these keys.
     pub fn reshape(&self, shapes: &Shapes, mut scope: Scope) -> Scope {
-        let rules = self.rules.iter().map(|one| one.rule);
-        let rules =
-            rules.filter(|one| shapes_the_tree(&one.settings) || one.settings.order.is_some());
-        let rules = Vec::from_iter(rules);
+        let mut rules = self.rules.clone();
+        rules.retain(|tracked| {
+            let settings = &tracked.rule.settings;
+            shapes_the_tree(settings) || settings.order.is_some()
+        });
         if rules.is_empty() {
             return scope;
         }
@@ -49,13 +51,19 @@ impl Settings<'_> {
         let known = address::all(&plain.attributes);
         let mut overrides = TreeOverrides::clone(&scope.overrides);
         overrides.recursions = Rc::clone(&self.recursions);
-        for rule in rules {
+        for tracked in rules {
+            let rule = tracked.rule;
             let matched = known.iter().filter(|one| rule.matches_attribute(one));
             let matched = matched.filter(|one| {
                 condition::holds_at(self.api, rule, &self.schemas, &plain.attributes, one)
             });
-            let new = rule.literal_addresses().filter(|one| !known.contains(one));
+            let new = rule.literal_addresses().filter(|address| {
+                !known.contains(address) && self.may_add(tracked, &plain.attributes, address)
+            });
             for address in matched.chain(new) {
+                if self.owner == Owner::Resource {
+                    tracked.placed_in.borrow_mut().insert(self.name.clone());
+                }
                 if shapes_the_tree(&rule.settings) {
                     overrides.add(address, &rule.settings);
                 }
@@ -74,6 +82,39 @@ impl Settings<'_> {
         }
         scope.overrides = overrides.into();
         scope
+    }
+
+    /// Whether the rule adds an attribute at `address` to a type that has none. A rule for several types leaves a property
+    /// that has an attribute of its own alone: `*:set_grants` with `from: grants` is not about a type's own `grants`.
+    fn may_add(&self, tracked: &Tracked<'_>, attributes: &AttributeMap, address: &str) -> bool {
+        let settings = &tracked.rule.settings;
+        let renames = settings
+            .written
+            .iter()
+            .any(|(key, _)| &**key == "rename_from");
+        // A data source follows its resource.
+        let is_in_resource =
+            self.owner == Owner::DataSource && tracked.placed_in.borrow().contains(&self.name);
+        if fit::is_exact(tracked.rule)
+            || renames
+            || is_in_resource
+            || self.entry_at(address).is_some()
+        {
+            return true;
+        }
+        let siblings = match address.rsplit_once('.') {
+            Some((outer, _)) => attributes
+                .find(outer)
+                .and_then(|object| object.kind.object())
+                .map(|members| &**members),
+            None => Some(attributes),
+        };
+        let is_taken = |sibling: &Attribute| {
+            let is_read = settings.from.as_ref() == Some(&steps_of(&sibling.wire).join("."));
+            let is_sent = settings.to.as_ref() == Some(&sibling.request_path().join("."));
+            is_read || (is_sent && sibling.presence.is_argument())
+        };
+        !siblings.is_some_and(|siblings| siblings.values().any(is_taken))
     }
 
     /// Adds the entries of attributes that only a rule's `extra` creates.
