@@ -38,10 +38,7 @@ pub fn attributes(text: &str) -> Attributes {
                 clear: Clear::Empty,
                 sensitive: true,
                 equality: Equality::CaseInsensitive,
-                conversions: Some(Box::new(Conversions {
-                    equal: Some("ltrimstr(\"v\")".to_owned()),
-                    ..Conversions::default()
-                })),
+                conversions: Some(plain::canonical_form()),
                 default: Some(Literal::String(text.to_owned())),
                 example: Some(Literal::String(text.to_owned())),
                 deprecated: text.to_owned(),

@@ -121,3 +121,10 @@ pub(super) fn handling() -> Handling {
         ..Handling::default()
     }
 }
+
+pub(super) fn canonical_form() -> Box<Conversions> {
+    Box::new(Conversions {
+        equal: Some("ltrimstr(\"v\")".to_owned()),
+        ..Conversions::default()
+    })
+}
