@@ -118,6 +118,24 @@ async fn the_name_of_zero_may_be_omitted_from_responses() {
     }
 }
 
+#[tokio::test]
+async fn a_table_under_from_adds_to_the_names() {
+    let document = with_speed(named(&[1, 2], &["Slow", "Fast"]));
+    let entry = mapping(7, "attributes: {speed: {from: {as: {slow: null}}}}");
+    let mut api = api(&document, &entry, |store, line, body| {
+        let (status, mut widget) = store.respond(line, body);
+        if let Some(members) = widget.as_object_mut() {
+            members.retain(|_name, value| *value != 1);
+        }
+        (status, widget)
+    })
+    .await;
+    for (speed, number) in [("fast", 2), ("slow", 1)] {
+        api.converges(&json!({"name": "a", "speed": speed})).await;
+        assert_eq!(api.first()["speed"], number);
+    }
+}
+
 #[test]
 fn other_lines_take_a_name_or_a_number() {
     let mut schema = named(&[1, 2, 3], &["Slow", "Fast", "Broken"]);

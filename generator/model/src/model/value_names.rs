@@ -81,18 +81,19 @@ fn text_of(value: &Value) -> String {
 }
 
 impl Attribute {
-    /// The names of its values, if requests and responses use one table.
+    /// The names of its values, if responses have at least the rows of the table for requests.
     pub fn value_names(&self) -> Option<NameTable> {
         let conversions = self.conversions.as_ref()?;
         let read = conversions.read_as.as_ref()?;
-        let is_sent_alike = match &conversions.sent_as {
-            Some(sent) => sent == read,
-            None => !self.presence.is_argument(),
-        };
-        if !is_sent_alike {
-            return None;
+        match (read, &conversions.sent_as) {
+            (WireForm::Values(returned), Some(form @ WireForm::Values(sent))) => {
+                let is_read_back =
+                    sent == returned || sent.iter().all(|row| returned.contains(row));
+                is_read_back.then(|| NameTable::of(form))?
+            }
+            (_, None) if !self.presence.is_argument() => NameTable::of(read),
+            _ => None,
         }
-        NameTable::of(read)
     }
 
     /// Its type as the API has it: with integers in place of their names.

@@ -11,7 +11,8 @@ use crate::lower::decided::{self, Aspect};
 use crate::mapping::{AttributeMapping, Primitive, Typed};
 use crate::model::data::DocumentedNames;
 use crate::model::{
-    Attribute, Change, Equality, Fact, Kind, Literal, NameTable, Presence, Reason, Reset, Validator,
+    Attribute, Change, Equality, Fact, Kind, Literal, NameTable, Presence, Reason, Reset,
+    Validator, WireForm,
 };
 use serde_json::Value;
 
@@ -46,6 +47,28 @@ pub fn stated(attribute: &Attribute, entry: &AttributeMapping) -> Option<NameTab
     are_strings.then_some(names)
 }
 
+/// The document's names, if a table under `from` or `to` uses them, as `from: {as: {off: null}}` does.
+pub fn in_one_direction(attribute: &Attribute, entry: &AttributeMapping) -> Option<NameTable> {
+    let names = documented(attribute)?;
+    let is_name =
+        |(name, _): &(Value, Value)| name.as_str().is_some_and(|name| names.has_name(name));
+    let has_names =
+        |form: &WireForm| matches!(form, WireForm::Values(rows) if rows.iter().all(is_name));
+    let is_used = entry.wire_forms().iter().flatten().any(has_names);
+    (is_used && scalar_type(entry).is_none()).then_some(names)
+}
+
+/// A table under `from` or `to` adds to the attribute's `names`, and takes precedence over them.
+pub fn with_rows(form: WireForm, names: Option<&NameTable>) -> WireForm {
+    let (WireForm::Values(own), Some(WireForm::Values(mut rows))) =
+        (&form, names.map(NameTable::to_form))
+    else {
+        return form;
+    };
+    rows.retain(|row| !own.contains(row));
+    WireForm::Values([own.clone(), rows].concat())
+}
+
 /// The type that the entry's `type` gives its scalars.
 fn scalar_type(entry: &AttributeMapping) -> Option<Primitive> {
     match entry.of? {
@@ -66,13 +89,14 @@ fn is_of_kind(text: &str, kind: &Kind) -> bool {
 
 /// Applies the entry's table of names. It precedes the entry's other keys, whose values are names.
 pub fn apply(attribute: &mut Attribute, entry: &AttributeMapping) {
+    let names = stated(attribute, entry).or_else(|| in_one_direction(attribute, entry));
     let is_decided = scalar_type(entry).is_some() || entry.shared_form().is_some();
     let is_inferred =
         |reason: &Reason| reason.is(Fact::DocumentedNames) || reason.is(Fact::NamedValues);
     if is_decided && attribute.reasons.iter().any(is_inferred) {
         attribute.reasons.retain(|reason| !is_inferred(reason));
     }
-    let Some(names) = stated(attribute, entry) else {
+    let Some(names) = names else {
         return;
     };
     rename(attribute, &names);

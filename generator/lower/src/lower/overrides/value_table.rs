@@ -62,7 +62,9 @@ pub fn error(
     entry: &AttributeMapping,
     (resource, address): (&str, &str),
 ) -> Option<Diagnostic> {
-    if !value_names::has_numbers(attribute) {
+    if !value_names::has_numbers(attribute)
+        || value_names::in_one_direction(attribute, entry).is_some()
+    {
         return None;
     }
     let [read, sent] = entry.wire_forms();

@@ -1,6 +1,7 @@
 //! Applies *wire forms*: conversions between an attribute's Terraform value and its JSON value, such as a boolean sent
 //! as `0` or `1`. They come from `as` in the mapping, or are implied by `type` and `default`.
 
+use super::value_names;
 use crate::mapping::{AttributeMapping, Primitive, Typed};
 use crate::model::{
     Attribute, Fact, Kind, Literal, Presence, Reset, Returned, Validator, WireForm,
@@ -81,6 +82,8 @@ pub fn apply(
     if read.is_some() && entry.returned.is_none() && !attribute.write_only {
         attribute.returned = Returned::Always;
     }
+    let names = attribute.value_names();
+    let [read, sent] = [read, sent].map(|form| Some(value_names::with_rows(form?, names.as_ref())));
     // The entry's own `as` is for each direction that has none under `from` or `to`.
     let shared = shared_form(attribute, entry).map_err(|why| ("as", why))?;
     let (read, sent) = (read.or_else(|| shared.clone()), sent.or(shared));
@@ -91,7 +94,7 @@ pub fn apply(
         respell(attribute, form, entry);
     }
     let read = match read {
-        None if attribute.value_names().is_none() => omitted_default(attribute, entry),
+        None if names.is_none() => omitted_default(attribute, entry),
         read => read,
     };
     attribute.set_encodings([read, sent]);
@@ -106,7 +109,7 @@ fn shared_form(
     match entry.shared_form() {
         None => Ok(None),
         Some(_) if !fits(attribute) => Err("it needs a scalar, or a collection of scalars"),
-        Some(_) if super::value_names::stated(attribute, entry).is_some() => Ok(None),
+        Some(_) if value_names::stated(attribute, entry).is_some() => Ok(None),
         Some(form) => typed(form, attribute.kind.innermost()).map(Some),
     }
 }
