@@ -24,6 +24,10 @@ impl Lifecycle<'_> {
         for sample in samples {
             match sample.other.clone() {
                 _ if !self.is_visible(&sample.path) => self.record_pass(Step::Drift, &sample.path),
+                Some((value, _)) if self.is_respelling(&sample.path, &value) => {
+                    let why = "drift is untested: its test values have the same canonical form";
+                    self.record(Step::Drift, &sample.path, Cell::not_applicable(why));
+                }
                 Some((value, source)) => {
                     own.push(sample.clone());
                     outside.push(Sample {
@@ -68,6 +72,14 @@ impl Lifecycle<'_> {
         let reverted = self.update(&own).await;
         self.has_reverted_drift |= reverted.is_ok();
         self.record_failure(Step::Drift, samples, reverted)
+    }
+
+    /// Whether the mapping's `equal` makes `value` the same as the configured one.
+    fn is_respelling(&self, path: &str, value: &Json) -> bool {
+        let mut other = self.subject.config.clone();
+        body::set(&mut other, path, value.clone());
+        let codec = self.test_plan.codec();
+        codec.is_respelling(&self.subject.config.to_string(), &other.to_string())
     }
 
     /// Whether it would only repeat the update that has just passed, and then have to be undone. That is so for a name:

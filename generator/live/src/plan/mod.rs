@@ -159,7 +159,7 @@ impl TestPlan {
 
     /// Like [`Self::decoded`], after a write of `config`. An expression may need that to recognize a value.
     pub fn decoded_after(&self, config: &Json, object: &Json) -> Json {
-        if self.resource.expressions().is_empty() {
+        if self.resource.expressions().is_empty() && !self.resource.has_canonical_forms() {
             return self.decoded(object);
         }
         let reading = self

@@ -1,6 +1,6 @@
 //! The jq expressions of the mapping's `equal`: values with the same canonical form are equal.
 
-use super::{Attribute, AttributeMap, Provider};
+use super::{Attribute, AttributeMap, Provider, Resource};
 use std::collections::HashSet;
 
 impl Attribute {
@@ -25,6 +25,12 @@ impl AttributeMap {
         self.iter()
             .filter(|(_, attribute)| attribute.joint_form().is_some())
             .map(|(name, _)| name.as_str())
+    }
+}
+
+impl Resource {
+    pub fn has_canonical_forms(&self) -> bool {
+        has_any(&self.attributes, &mut HashSet::new())
     }
 }
 

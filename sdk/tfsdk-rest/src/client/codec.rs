@@ -3,7 +3,8 @@
 use super::observe::{HttpRequest, described, sendable};
 use crate::declaration::{Attribute, Kind, Operation, Resource};
 use crate::hooks::{Draft, Expressions, Known, Owner, Transforms};
-use crate::value::{decode_quietly, untyped, with_defaults};
+use crate::value::canonical_form::Respelling;
+use crate::value::{View, decode_quietly, untyped, with_defaults};
 use crate::wire::request::{Content, Decision, Others, Source};
 use crate::wire::response::decode;
 use tfsdk::value::json::Json;
@@ -107,7 +108,8 @@ impl Codec {
         self.read_after("null", object)
     }
 
-    /// Like [`read`](Self::read), after a write of `config`, which hooks and expressions see.
+    /// Like [`read`](Self::read), after a write of `config`, which hooks and expressions see. A value with the canonical
+    /// form of the configured one has its spelling.
     #[doc(hidden)]
     pub fn read_after(self, config: &str, object: &str) -> Reading {
         let config = self
@@ -122,7 +124,8 @@ impl Codec {
         let Ok(object) = Json::parse(object) else {
             return Reading::default();
         };
-        let decoded = decode(self.0.attributes, &self.after_hooks(object, known), "");
+        let mut decoded = decode(self.0.attributes, &self.after_hooks(object, known), "");
+        decoded.value = self.respelled(&config, &decoded.value);
         let misfits = decoded.misfits.into_iter().map(|misfit| {
             let names = misfit.path.steps().iter().filter_map(|step| match step {
                 Step::Attribute(name) => Some(name.as_str()),
@@ -135,6 +138,20 @@ impl Codec {
                 .map_or_else(|_| String::new(), |all| all.to_string()),
             misfits: misfits.collect(),
         }
+    }
+
+    /// Whether two different configurations have the same canonical form, so that no plan shows a change.
+    #[doc(hidden)]
+    pub fn is_respelling(self, config: &str, other: &str) -> bool {
+        let (Ok(config), Ok(other)) = (self.values(config), self.values(other)) else {
+            return false;
+        };
+        config != other && self.respelled(&config, &other) == config
+    }
+
+    fn respelled(self, known: &Value, object: &Value) -> Value {
+        let kind = Kind::Object(self.0.attributes);
+        Respelling::new(View::Returned).everywhere(&kind, known, object)
     }
 
     /// `request` after the hook of `operation`, which is the resource's own read, list or delete.

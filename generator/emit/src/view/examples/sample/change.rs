@@ -86,6 +86,7 @@ fn candidates(attributes: &AttributeMap) -> Vec<(&String, &Attribute)> {
     candidates.sort_by_key(|(name, one)| {
         (
             one.returned == Returned::Never,
+            one.has_canonical_form(),
             one.sent != Sent::Always,
             !one.deprecated.is_empty(),
             !one.kind.is_primitive(),
@@ -122,6 +123,19 @@ fn change_member(attributes: &AttributeMap, depth: usize) -> Option<Change> {
         })
 }
 
+/// Whether the mapping's `equal` makes the two values the same, so that no plan would show the change.
+fn have_same_form(attribute: &Attribute, values: [&Json; 2]) -> bool {
+    let Some(Ok(program)) = attribute.own_form().map(tfsdk_jq::Program::compile) else {
+        return false;
+    };
+    let [before, after] = values.map(|value| {
+        let no_variables = tfsdk_jq::VARIABLES.map(|_| Json::Null.to_string());
+        let output = program.run(value.to_string(), no_variables).ok()?;
+        Some(output.json)
+    });
+    before.is_some() && before == after
+}
+
 /// Two different values of one attribute.
 fn values(attribute: &Attribute, depth: usize) -> Option<Change> {
     let is_unchecked = attribute.validators.is_empty();
@@ -139,7 +153,7 @@ fn values(attribute: &Attribute, depth: usize) -> Option<Change> {
         (_, Some(_)) => return None,
         _ => (1..=2)
             .filter_map(|which| nth(attribute, which)?.to_json())
-            .find(|after| *after != before)?,
+            .find(|after| *after != before && !have_same_form(attribute, [&before, after]))?,
     };
     Some(Change {
         before,
