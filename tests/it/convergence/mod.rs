@@ -5,6 +5,7 @@ mod adaptations;
 mod addressing;
 pub(crate) mod api;
 mod argument_rules;
+mod canonical_forms;
 mod cleared_elements;
 mod coincidences;
 mod constraints;

@@ -135,6 +135,8 @@ fn every_key_is_drawn_or_has_a_reason() {
         note("then", &switched["then"], &mut drawn);
         let converted = expressions::Draw::new(&mut Dice(seed)).resource();
         note("resource", &converted, &mut drawn);
+        let compared = super::canonical_forms::Draw::new(&mut Dice(seed)).resource();
+        note("resource", &compared, &mut drawn);
     }
     let listed = NOT_DRAWN.iter().flat_map(|one| one.0.split_whitespace());
     let listed = BTreeSet::from_iter(listed.map(str::to_owned));

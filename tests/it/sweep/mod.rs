@@ -5,13 +5,14 @@
 //! Only the steps in `excuses` may warn or stop, `stops` limits how often, and `coverage` lists the mapping keys that are not drawn.
 //! `pinned` has the combinations that are too rare for a short run, `whole` the draws that others disturb,
 //! `inferred` the shapes on which mapping version 5 guesses, `objects` the lists whose objects have their own requests,
-//! `expressions` the conversions in jq, `twins` the histories of a secret with a write-only twin, `spellings` the same draws with twins and maps,
+//! `expressions` the conversions in jq, `canonical_forms` its equalities, `twins` the histories of a secret with a write-only twin, `spellings` the same draws with twins and maps,
 //! and `claims` the comparison of sheets with what their providers do.
 //!
 //! `SEED` sets the first seed and `DRAWS` their number. `DRAWS=1` prints the document, the mapping, and each request and
 //! diagnostic; `FAILURES=all` prints a line for each draw that fails. `KEYS=4` draws four or five keys in place of two
 //! or three, which reaches rare combinations sooner. `TRANSCRIPTS=FOLDER` writes the `transcript` of each draw.
 
+mod canonical_forms;
 mod claims;
 mod coverage;
 mod document;
