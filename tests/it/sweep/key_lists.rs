@@ -1,8 +1,14 @@
 //! Random steps for an `element` of a list of strings or integers. It has no fields, so no draw of keys fits it.
 
 use super::draw::Dice;
+use super::stops::StopLog;
 use crate::convergence::api::{api, document};
+use crate::convergence::declare;
 use serde_json::{Value as Json, json};
+use std::path::Path;
+use std::sync::Arc;
+use tfsdk_rest::RestProvider;
+use tfsdk_rest::observe::Stop;
 use tfsdk_testing::Action;
 
 async fn check(seed: u64) {
@@ -30,8 +36,17 @@ async fn check(seed: u64) {
         .respond("POST /widgets", &json!({"name": "theirs", "hint": 1}));
     let mut expected: Vec<Json> = Vec::new();
     let addresses = Vec::from_iter((0..5).map(|number| format!("acme_user.n{number}")));
+    let declared = declare(Path::new(""), &document, &mapping);
     for _ in 0..12 {
-        api.next_run(&document, &mapping, &addresses).await;
+        // Each run of Terraform has a new provider.
+        let stops = Arc::<StopLog>::default();
+        let mut core = stops
+            .start(RestProvider::new(declared), &api.server.url)
+            .await;
+        for address in &addresses {
+            core.set_state(address, api.core.state(address).cloned());
+        }
+        api.core = core;
         let number = dice.below(5);
         let (address, key) = (format!("acme_user.n{number}"), key(number));
         let config = json!({"widget_id": "w1", name: key});
@@ -58,7 +73,10 @@ async fn check(seed: u64) {
             }
             (false, true, _) => {
                 let error = api.core.apply(&address, config.clone()).await.unwrap_err();
-                assert!(error.to_string().contains("Import it"), "{seed}: {error}");
+                assert!(
+                    stops.take().contains(&Stop::ExistingElement),
+                    "{seed}: {error}"
+                );
                 api.core
                     .import(&address, &format!("w1/{key}").replace('"', ""))
                     .await

@@ -18,11 +18,18 @@ const LIMITS: &[(&str, u64)] = &[
     ("tasks", 0),
     ("relay", 141),
     ("pump", 0),
+    ("objects", 100),
+    ("objects as map", 100),
+    ("inferred", 0),
+    ("sequences", 100),
 ];
 
 /// The stops that a provider has reported.
 #[derive(Debug, Default)]
-pub struct StopLog(Mutex<BTreeSet<Stop>>);
+pub struct StopLog {
+    recent: Mutex<BTreeSet<Stop>>,
+    tally: Mutex<Tally>,
+}
 
 impl StopLog {
     /// Starts `provider` for the API at `url`, and records its stops.
@@ -35,7 +42,16 @@ impl StopLog {
 
     /// Those since the last call.
     pub fn take(&self) -> BTreeSet<Stop> {
-        std::mem::take(&mut self.0.lock().unwrap())
+        std::mem::take(&mut self.recent.lock().unwrap())
+    }
+
+    pub fn count_step(&self) {
+        self.tally.lock().unwrap().steps += 1;
+    }
+
+    /// The counted steps, and all stops.
+    pub fn tally(&self) -> Tally {
+        *self.tally.lock().unwrap()
     }
 }
 
@@ -50,7 +66,9 @@ impl Observer for StopLog {
     fn after(&self, _: &HttpRequest, _: Result<&HttpResponse, &str>) {}
 
     fn stopped(&self, _: &str, stop: Stop) {
-        self.0.lock().unwrap().insert(stop);
+        self.recent.lock().unwrap().insert(stop);
+        self.tally.lock().unwrap().stopped += 1;
+        super::spellings::note_stop(stop);
     }
 }
 
@@ -90,7 +108,7 @@ impl Tally {
             return;
         }
         let mut allowed = steps * limit / 1000;
-        if is_set("SEED") || is_set("DRAWS") {
+        if is_set("SEED") || is_set("DRAWS") || is_set("SEQUENCES") {
             // Both samples vary by chance.
             allowed += allowed / 2 + 3 * allowed.isqrt() + steps / 100 + 3;
         }

@@ -10,7 +10,7 @@ mod steps;
 use super::{Declared, WIDGET, declare};
 use crate::random::known_failures::Known;
 use crate::random::{check_seeds, runner};
-use crate::sweep::stops::StopLog;
+use crate::sweep::stops::{StopLog, Tally};
 use fake_api::FakeApi;
 use generator::mapping::Refresh;
 use meanings::{REWRITES, SHELF};
@@ -149,7 +149,7 @@ fn the_server_ends_up_as_configured() {
 
 #[test]
 fn the_server_ends_up_as_configured_with_refreshes_from_the_list() {
-    let (saved, _) = run_sequence(
+    let Report { saved, .. } = run_sequence(
         Refresh::List,
         (Behaviour::default(), Vec::new(), Vec::new()),
     );
@@ -158,29 +158,42 @@ fn the_server_ends_up_as_configured_with_refreshes_from_the_list() {
 }
 
 fn run_random_sequences(refresh: Refresh) {
+    let tallies = Mutex::new(Vec::new());
     check_seeds(("SEQUENCES", 20), 40, |seed| {
-        let excused = run_seed(refresh, seed)?;
+        let Report { excused, tally, .. } = run_seed(refresh, seed)?;
+        tallies.lock().unwrap().push(tally);
         if !excused.is_empty() {
             println!("known failures of SEED={seed} {refresh:?}: {excused:?}");
         }
         Ok(())
     });
+    let tally: Tally = tallies.into_inner().unwrap().into_iter().sum();
+    tally.require_within_limit("sequences");
 }
 
-/// Returns the known failures that have occurred.
-fn run_seed(refresh: Refresh, seed: u64) -> Result<BTreeSet<Known>, String> {
+/// What has happened in a sequence that passes.
+#[derive(Default)]
+struct Report {
+    /// The number of plans without a read.
+    saved: usize,
+    /// The known failures that have occurred.
+    excused: BTreeSet<Known>,
+    tally: Tally,
+}
+
+fn run_seed(refresh: Refresh, seed: u64) -> Result<Report, String> {
     let sequences = (
         behaviour(),
         arguments(),
         proptest::collection::vec(step(), 1..6),
     );
-    let excused = RefCell::default();
+    let report = RefCell::default();
     let result = runner(seed).run(&sequences, |sequence| {
-        excused.replace(run_sequence(refresh, sequence).1);
+        report.replace(run_sequence(refresh, sequence));
         Ok(())
     });
     result.map_err(|failure| format!("{failure:?}"))?;
-    Ok(excused.take())
+    Ok(report.take())
 }
 
 /// Checks the cases at once, since a sequence mostly waits between polls.
@@ -197,7 +210,7 @@ fn check_all<T: Sync>(cases: &[T], check: impl Fn(&T) -> Result<(), String> + Sy
 #[test]
 fn each_known_failure_still_occurs_on_its_seed() {
     check_all(Known::SEEDS, |(failure, seed)| {
-        match run_seed(Refresh::Read, *seed)?.contains(failure) {
+        match run_seed(Refresh::Read, *seed)?.excused.contains(failure) {
             true => Ok(()),
             false => Err(format!(
                 "{failure:?} does not occur with SEED={seed}: delete the entry, or give it another seed"
@@ -328,12 +341,11 @@ fn declared(behaviour: Behaviour, evolves: bool, refresh: Refresh) -> &'static D
     })
 }
 
-/// Returns the number of plans without a read, and the known failures that have occurred.
 #[tokio::main(flavor = "current_thread")]
 async fn run_sequence(
     refresh: Refresh,
     (behaviour, arguments, steps): (Behaviour, Arguments, Vec<Step>),
-) -> (usize, BTreeSet<Known>) {
+) -> Report {
     let server = Arc::new(Mutex::new(Server {
         behaviour,
         widgets: [("foreign".to_owned(), foreign())].into(),
@@ -367,5 +379,9 @@ async fn run_sequence(
     }
     run.core.destroy(WIDGET).await.unwrap();
     assert!(run.own_ids().is_empty(), "an orphan is left");
-    (run.saved, run.excused.take())
+    Report {
+        saved: run.saved,
+        excused: run.excused.take(),
+        tally: run.stops.tally(),
+    }
 }

@@ -133,6 +133,7 @@ impl Run<'_> {
     /// No apply may warn. Returns the errors for the values that the server has kept or lost against the plan, which the
     /// callers judge.
     pub async fn apply_unchecked(&mut self, plan: &Plan) -> Result<Vec<Message>, Failure> {
+        self.stops.count_step();
         let applied = self.core.apply_plan(plan, self.config.clone()).await;
         let is_expected = |error: &Message| {
             error.is_error && (self.is_of_kept_value(plan, error) || self.is_of_lost_value(error))

@@ -6,9 +6,11 @@ use super::server::{Server, TEAM, holders, sailors};
 use crate::sweep::generated::Generated;
 use crate::sweep::judge::{Fault, Kind, require};
 use crate::sweep::spellings::Core;
+use crate::sweep::stops::StopLog;
 use crate::sweep::transcript::Transcript;
 use fake_api::FakeApi;
 use serde_json::{Value as Json, json};
+use std::sync::Arc;
 use tfsdk_testing::{Action, Failure};
 
 const WIDGET: &str = "acme_widget.w";
@@ -35,6 +37,7 @@ struct Run<'a> {
     default: Option<&'static str>,
     /// The extras of which no argument has the values of others.
     unoffered: Vec<Extra>,
+    stops: Arc<StopLog>,
 }
 
 /// Whether `stored` has each value of `wanted`.
@@ -145,6 +148,7 @@ impl Run<'_> {
     }
 
     async fn apply(&mut self) -> Result<(), Fault> {
+        self.stops.count_step();
         self.restart().await?;
         let config = self.config();
         let plan = self.core.plan(WIDGET, config.clone()).await?;
@@ -188,6 +192,7 @@ impl Run<'_> {
     async fn fail_task(&mut self) -> Result<(), Fault> {
         self.changes.password += 1;
         self.restart().await?;
+        self.stops.count_step();
         self.api.state().fails_tasks = true;
         let result = self.core.apply(WIDGET, self.config()).await;
         self.api.state().fails_tasks = false;
@@ -266,7 +271,11 @@ impl Run<'_> {
     }
 }
 
-pub async fn run(draw: &Draw, mut transcript: Transcript) -> Result<(), Fault> {
+pub async fn run(
+    draw: &Draw,
+    mut transcript: Transcript,
+    stops: Arc<StopLog>,
+) -> Result<(), Fault> {
     transcript.add(|| format!("{draw:?}\n\n{}\n\n{}", document(draw), mapping(draw)));
     let generated = Generated::new(&document(draw), &mapping(draw), None)?;
     let mut unoffered = draw.extras.clone();
@@ -278,15 +287,17 @@ pub async fn run(draw: &Draw, mut transcript: Transcript) -> Result<(), Fault> {
         || "the sailors are no references, so the draw would not test those".to_owned(),
     )?;
     let has_default = draw.scope.is_some_and(|scope| scope.team == Team::Provider);
+    let provider = generated.provider().observed_by(stops.clone());
     let mut run = Run {
         draw,
-        core: Core::direct(tfsdk::serve::service(generated.provider())).await?,
+        core: Core::direct(tfsdk::serve::service(provider)).await?,
         generated,
         api: FakeApi::start(Server::new(draw), Server::respond),
         transcript,
         changes: Changes::default(),
         default: has_default.then_some(TEAM),
         unoffered,
+        stops,
     };
     let result = run.apply().await;
     run.finish("Create", result)?;

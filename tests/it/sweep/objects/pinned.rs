@@ -16,7 +16,7 @@ fn with(mut pool: Json, name: &str, value: impl Into<Json>) -> Json {
 
 /// A cluster with `pools`, whose ids are `p1`, `p2` and so on.
 async fn created(draw: Draw, pools: &[Json]) -> Run {
-    let started = Run::start(&Draw { version: 5, ..draw }).await;
+    let started = Run::start(&Draw { version: 5, ..draw }, Default::default()).await;
     let mut run = started.unwrap_or_else(|fault| panic!("{}", fault.detail));
     writes(&mut run, pools).await;
     run
@@ -194,7 +194,7 @@ async fn the_plan_shows_that_a_removed_argument_replaces_its_element() {
         update: Update::None,
         ..Draw::default()
     };
-    let started = Run::start(&draw).await;
+    let started = Run::start(&draw, Default::default()).await;
     let mut run = started.unwrap_or_else(|fault| panic!("{}", fault.detail));
     writes(&mut run, &[with(pool("a", 1), "note", "x")]).await;
     let config = run.config(&json!([pool("a", 1)]));

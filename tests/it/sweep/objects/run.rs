@@ -5,9 +5,11 @@ use super::server::{Pool, Server, UNDOCUMENTED};
 use crate::sweep::generated::Generated;
 use crate::sweep::judge::{Fault, Kind, require};
 use crate::sweep::spellings::Core;
+use crate::sweep::stops::StopLog;
 use crate::sweep::transcript::Transcript;
 use fake_api::FakeApi;
 use serde_json::{Value as Json, json};
+use std::sync::Arc;
 use tfsdk_testing::{Action, Failure, Plan};
 
 pub const CLUSTER: &str = "acme_cluster.c";
@@ -18,19 +20,22 @@ pub struct Run {
     pub api: FakeApi<Server>,
     /// The configured name of the cluster.
     name: usize,
+    stops: Arc<StopLog>,
 }
 
 impl Run {
     /// The provider is that of a regeneration, which the lock must not change.
-    pub async fn start(draw: &Draw) -> Result<Self, Fault> {
+    pub async fn start(draw: &Draw, stops: Arc<StopLog>) -> Result<Self, Fault> {
         let (document, mapping) = (draw.document(), draw.mapping());
         let first = Generated::new(&document, &mapping, None)?;
         let generated = Generated::new(&document, &mapping, Some(&first))?;
+        let provider = generated.provider().observed_by(stops.clone());
         let mut run = Self {
             draw: draw.clone(),
-            core: Core::direct(tfsdk::serve::service(generated.provider())).await?,
+            core: Core::direct(tfsdk::serve::service(provider)).await?,
             api: FakeApi::start(Server::new(draw), Server::respond),
             name: 0,
+            stops,
         };
         run.restart().await?;
         Ok(run)
@@ -114,6 +119,7 @@ impl Run {
 
     /// Whether the apply has succeeded.
     async fn apply(&mut self, step: &Step, is_new: bool) -> Result<bool, Fault> {
+        self.stops.count_step();
         self.restart().await?;
         let config = self.config(&json!(step.pools));
         let plan = self.core.plan(CLUSTER, config.clone()).await?;
@@ -293,9 +299,14 @@ fn spares_new_size(run: &Run, step: &Step, planned: &[Pool]) -> bool {
     run.draw.update == Update::Put && is_unplanned && is_spared
 }
 
-pub async fn run(draw: &Draw, steps: &[Step], mut transcript: Transcript) -> Result<(), Fault> {
+pub async fn run(
+    draw: &Draw,
+    steps: &[Step],
+    mut transcript: Transcript,
+    stops: Arc<StopLog>,
+) -> Result<(), Fault> {
     transcript.add(|| format!("{draw:?}\n\n{}\n\n{}", draw.document(), draw.mapping()));
-    let mut run = Run::start(draw).await?;
+    let mut run = Run::start(draw, stops).await?;
     for (number, step) in steps.iter().enumerate() {
         let result = run.step(step).await;
         let writes = run.api.take_writes().join("\n    ");

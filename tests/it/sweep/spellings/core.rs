@@ -1,6 +1,6 @@
 //! The simulated core of the sweeps. While spellings are compared, it rewrites each configuration and records each step.
 
-use super::history::Step;
+use super::history::{History, Step};
 use super::with_history;
 use crate::sweep::transcript::private_state;
 use serde_json::Value as Json;
@@ -61,6 +61,10 @@ impl Core {
         }
         messages.extend(result.iter().flat_map(|plan| plan.warnings.clone()));
         with_history(|history| history.note_refresh(&before, &self.attributes(address)));
+        if self.has_unconfirmed_values(address) && messages.iter().any(|message| !message.is_error)
+        {
+            with_history(History::end_for_twins);
+        }
         let action = result.as_ref().ok().map(|plan| plan.action);
         self.record(Step::Plan(action), address, &config, &messages);
         result
@@ -100,6 +104,12 @@ impl Core {
 
     fn attributes(&self, address: &str) -> Json {
         self.state(address).map_or(Json::Null, Instance::json)
+    }
+
+    /// Whether a failed update may have changed a value that no read shows.
+    fn has_unconfirmed_values(&self, address: &str) -> bool {
+        let instance = self.state(address);
+        instance.is_some_and(|instance| private_state(&instance.private)["unconfirmed"].is_array())
     }
 
     fn record(&self, step: Step, address: &str, config: &Json, messages: &[Message]) {

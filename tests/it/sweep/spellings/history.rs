@@ -19,6 +19,7 @@ use serde_json::Value as Json;
 use std::collections::BTreeSet;
 use std::fmt;
 use std::sync::{Arc, Mutex};
+use tfsdk_rest::observe::Stop;
 use tfsdk_testing::{Action, Message};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -35,6 +36,7 @@ struct Event {
     config: Json,
     writes: Vec<String>,
     messages: Vec<Message>,
+    stops: BTreeSet<Stop>,
     state: String,
     /// No apply has succeeded since the last import.
     is_imported: bool,
@@ -45,6 +47,8 @@ pub struct History {
     pub spelling: Spelling,
     /// The requests since the last event.
     pub requests: Arc<Mutex<Vec<Request>>>,
+    /// The stops since the last event.
+    pub stops: BTreeSet<Stop>,
     pub has_list: bool,
     /// The elements in which a configuration has set a secret; `""` stands for the object itself.
     owners: BTreeSet<String>,
@@ -63,6 +67,7 @@ impl History {
         Self {
             spelling,
             requests: Arc::default(),
+            stops: BTreeSet::new(),
             has_list: false,
             owners: BTreeSet::new(),
             secrets: BTreeSet::new(),
@@ -106,7 +111,7 @@ impl History {
         }
     }
 
-    fn end_for_twins(&mut self) {
+    pub fn end_for_twins(&mut self) {
         self.shared_with_twins = self.shared_with_twins.min(self.events.len());
     }
 
@@ -138,17 +143,12 @@ impl History {
         let leaks = must_be_clean
             && !ignores_changes(config)
             && values(config, &twins).iter().any(is_stored);
-        if messages
-            .iter()
-            .any(|message| message.summary == UNCONFIRMED)
-        {
-            self.end_for_twins();
-        }
         self.events.push(Event {
             step,
             config: config.clone(),
             writes,
             messages: messages.to_vec(),
+            stops: std::mem::take(&mut self.stops),
             state,
             is_imported: self.is_imported,
             leaks,
@@ -224,8 +224,6 @@ impl History {
     }
 }
 
-const UNCONFIRMED: &str = "The API may have another value than the state";
-
 impl Event {
     fn outcome(&self) -> (Step, &[String], BTreeSet<(bool, &str)>) {
         let step = match self.step {
@@ -242,8 +240,8 @@ impl Event {
     }
 
     fn is_stop_for_ignored(&self) -> bool {
-        let names_version = |message: &Message| message.detail.contains("_wo_version` changes");
-        ignores_changes(&self.config) && self.messages.iter().any(names_version)
+        let uses_twin = self.config.to_string().contains("_wo_version");
+        ignores_changes(&self.config) && uses_twin && self.stops.contains(&Stop::Secret)
     }
 }
 

@@ -21,6 +21,8 @@ use serde_json::Value as Json;
 use spelling::{Lists, Secrets, Spelling};
 use std::cell::RefCell;
 use std::panic::{AssertUnwindSafe, catch_unwind};
+use std::sync::Arc;
+use tfsdk_rest::observe::Stop;
 
 /// Runs the draw of a seed.
 type Play = fn(u64);
@@ -29,8 +31,12 @@ const SWEEPS: [(&str, Play); 6] = [
     ("main", |seed| {
         drop(super::check(seed, scenario(seed), false))
     }),
-    ("objects", |seed| drop(objects::check(seed, None, false))),
-    ("inferred", |seed| drop(inferred::check(seed, false))),
+    ("objects", |seed| {
+        drop(objects::check(seed, None, false, Arc::default()))
+    }),
+    ("inferred", |seed| {
+        drop(inferred::check(seed, false, Arc::default()))
+    }),
     ("whole", |seed| whole::play("whole", seed)),
     ("tasks", |seed| whole::play("tasks", seed)),
     ("relay", |seed| whole::play("relay", seed)),
@@ -51,6 +57,10 @@ fn with_history<T>(work: impl FnOnce(&mut History) -> T) -> Option<T> {
 
 pub fn is_comparing() -> bool {
     with_history(|_| ()).is_some()
+}
+
+pub fn note_stop(stop: Stop) {
+    with_history(|history| history.stops.insert(stop));
 }
 
 /// `mapping` with the lines that the current spelling needs.

@@ -100,11 +100,19 @@ impl Widget<'_> {
         let after = self.api.state().server.stored.clone();
         let is_contested = is_late && is_theirs && self.must_be_sent(&subject, is_ignored);
         let has_stopped = self.has_stopped_for_secret(&outcome)
-            || is_contested && outcome.has_stopped_for_change()
-            // Without a read before the write, their change looks like the server's, which contradicts the plan.
-            || is_late && is_theirs && is_ignored && outcome.text().contains("The request did not include the value");
+            || is_contested && outcome.has_stopped_for_change();
         if !has_stopped {
-            require(outcome.is_success(), Kind::Error, || outcome.text())?;
+            // Without a read before the write, their change looks like the server's, which contradicts the plan.
+            let may_fail_after_write = is_late
+                && is_theirs
+                && is_ignored
+                && outcome.stops.is_empty()
+                && self.is_named(&outcome, &subject);
+            require(
+                outcome.is_success() || may_fail_after_write,
+                Kind::Error,
+                || outcome.text(),
+            )?;
             self.require_note(&self.api.state().server.widget(), &block)?;
         }
         let transition = transition([self.first, settings]);

@@ -13,7 +13,7 @@ use super::parent::{Parent, converted};
 use super::secrets;
 use crate::convergence::unplanned::has_another_id;
 use crate::declaration::{Equality, Kind};
-use crate::failure::Failure;
+use crate::failure::{Failure, Stop};
 use crate::resource::identity;
 use crate::resource::lookup::find;
 use crate::resource::preserve::read_first;
@@ -240,7 +240,8 @@ impl Editor<'_> {
             return Err(Failure::new(format!(
                 "An element with {key} already exists in the response to {call}. Import it \
                  instead of creating it."
-            )));
+            ))
+            .stopping(Stop::ExistingElement));
         }
         if self.intent == Intent::Remove {
             if current.is_some_and(|current| is_replaced_since_plan(write, current)) {
