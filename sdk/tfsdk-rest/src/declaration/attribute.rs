@@ -439,7 +439,7 @@ impl Attribute {
     }
 
     pub(crate) fn provider_default(&self) -> Option<&'static Literal> {
-        self.default.filter(|_| !self.is_reset())
+        if self.is_reset() { None } else { self.default }
     }
 
     /// Markdown for documentation.

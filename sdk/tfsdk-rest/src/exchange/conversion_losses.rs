@@ -46,7 +46,10 @@ impl Exchange<'_> {
         decision: &Decision,
         current: Option<&Json>,
     ) -> Result<(), Failure> {
-        let Some(transforms) = self.transforms.filter(|_| is_json_patch(operation)) else {
+        if !is_json_patch(operation) {
+            return Ok(());
+        }
+        let Some(transforms) = self.transforms else {
             return Ok(());
         };
         for attribute in decision.changes() {

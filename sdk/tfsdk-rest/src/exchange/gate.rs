@@ -240,8 +240,10 @@ impl Exchange<'_> {
 
     /// What earlier RPCs have learned for a `to` without a `from`.
     fn known_forms(&self) -> (BTreeSet<String>, BTreeMap<String, Json>) {
-        let converts = self.transforms.is_some_and(Transforms::converts_attributes);
-        let Some((binding, private)) = self.object.as_ref().filter(|_| converts) else {
+        if !self.transforms.is_some_and(Transforms::converts_attributes) {
+            return Default::default();
+        }
+        let Some((binding, private)) = &self.object else {
             return Default::default();
         };
         let record = private.get();

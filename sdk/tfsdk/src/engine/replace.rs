@@ -199,7 +199,10 @@ fn with_possible_keys<'a>(
     if canonical::has_unknown_key(keys, element) {
         return free.to_vec();
     }
-    let Some(own) = canonical::key(inside, keys, element).filter(|_| !keys.is_empty()) else {
+    if keys.is_empty() {
+        return Vec::new();
+    }
+    let Some(own) = canonical::key(inside, keys, element) else {
         return Vec::new();
     };
     let has_own_keys = |prior: &&Value| canonical::key(inside, keys, prior).as_ref() == Some(&own);

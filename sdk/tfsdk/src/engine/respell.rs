@@ -86,9 +86,12 @@ impl Inside {
 /// Finds the elements whose prior element depends on an unknown value, and hides their spellings.
 fn hide_uncertain(members: Members<'_>, config: Value, prior: &Value, outer: Inside) -> Value {
     rebuild::each_member(members, config, &|name, member, config| {
-        let Some((nesting, inside)) = member.nested().filter(|_| !config.is_wholly_known()) else {
+        let Some((nesting, inside)) = member.nested() else {
             return config;
         };
+        if config.is_wholly_known() {
+            return config;
+        }
         let (prior, within) = (tree::member(prior, name), outer.and(nesting));
         let follow = |config: Value, prior: &Value| hide_uncertain(inside, config, prior, within);
         match config {

@@ -43,8 +43,11 @@ pub fn lower(
     let no_examples = mapped_type.map(|_| parent.by_direction(|_| Some(Rc::default()), |_| None));
     let (owner, parent) = (parent, no_examples.as_ref().unwrap_or(parent));
     usage.shapes = examples::inherit(usage.shapes, parent, &field.wire);
-    let unordered_evidence =
-        unordered::evidence(api, field, name, &usage.shapes).filter(|_| scope.may_reorder(name));
+    let unordered_evidence = if scope.may_reorder(name) {
+        unordered::evidence(api, field, name, &usage.shapes)
+    } else {
+        None
+    };
     if unordered_evidence == Some(unordered::Evidence::Described) {
         usage.shapes = unordered::as_unique(&usage.shapes);
     }

@@ -202,11 +202,11 @@ impl Merge<'_> {
             }
             return new;
         }
-        let text = new.as_str().filter(|_| !site.has_parts());
-        let is_passed_on = text.is_some_and(|text| {
-            self.passed_on
-                .contains(&(site.property.clone(), text.to_owned()))
-        });
+        let is_passed_on = !site.has_parts()
+            && new.as_str().is_some_and(|text| {
+                self.passed_on
+                    .contains(&(site.property.clone(), text.to_owned()))
+            });
         if site.is_configured || is_passed_on || is_mask(&site.property, stored) {
             return new;
         }

@@ -13,7 +13,10 @@ pub(super) fn is_certainly_older(creation: &Creation<'_>, object: &Value) -> boo
     let Some(dated) = with_creation_time(creation, object) else {
         return false;
     };
-    let Some(created) = creation_time(&dated).filter(|_| creation.is_older(&dated)) else {
+    if !creation.is_older(&dated) {
+        return false;
+    }
+    let Some(created) = creation_time(&dated) else {
         return false;
     };
     // The server may have written its local time as UTC.

@@ -74,9 +74,11 @@ fn was_listed(creation: &Creation<'_>, state: &Value) -> bool {
 fn is_older(creation: &Creation<'_>, object: &NewObject) -> bool {
     // The response to an asynchronous create describes the task.
     let may_have_existed = creation.before != Before::Vacant && !object.underway.has_tasks();
-    let found = object.last_seen().filter(|_| may_have_existed);
-    creation.exchange.has(Safeguard::ExistingObjects)
-        && found.is_some_and(|found| age::is_certainly_older(creation, &found.value))
+    if !may_have_existed || !creation.exchange.has(Safeguard::ExistingObjects) {
+        return false;
+    }
+    let found = object.last_seen();
+    found.is_some_and(|found| age::is_certainly_older(creation, &found.value))
 }
 
 /// Keeps the object out of the state. There it would be tainted, and the next apply would delete it.

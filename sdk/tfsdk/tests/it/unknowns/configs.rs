@@ -108,9 +108,12 @@ fn elements(chance: &mut Chance, inside: &Block, old: &Json, has_unique_keys: bo
         usize::from(chance.one_in(4))
     };
     for _ in 0..added {
-        let (position, like) = (chance.below(elements.len() + 1), elements.first());
-        let like = like.filter(|_| chance.one_in(3)).cloned();
-        elements.insert(position, edited(chance, inside, &like.unwrap_or_default()));
+        let position = chance.below(elements.len() + 1);
+        let like = match elements.first() {
+            Some(first) if chance.one_in(3) => first.clone(),
+            _ => Default::default(),
+        };
+        elements.insert(position, edited(chance, inside, &like));
     }
     if !elements.is_empty() && chance.one_in(6) {
         elements.remove(chance.below(elements.len()));

@@ -133,8 +133,10 @@ impl Digests {
     ) -> BTreeSet<&'a str> {
         let mut matching = BTreeSet::new();
         for (entry, mut group) in groups(address, candidates) {
-            let of_group = self.0.get(&entry).filter(|_| group.len() >= SMALLEST_GROUP);
-            if !of_group.is_some_and(|digest| digest::matches(digest, &text_of_group(&group))) {
+            let of_group = self.0.get(&entry);
+            let matches_as_group = group.len() >= SMALLEST_GROUP
+                && of_group.is_some_and(|digest| digest::matches(digest, &text_of_group(&group)));
+            if !matches_as_group {
                 group.retain(|(digest, value)| matches(digest, value));
             }
             matching.extend(group.into_iter().map(|(digest, _)| digest));
