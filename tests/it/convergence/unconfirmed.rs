@@ -159,3 +159,24 @@ async fn a_refresh_that_shows_a_secret_confirms_it() {
     assert_eq!(super::api::text_of(&plan.warnings), "");
     plan.expect_empty();
 }
+
+#[tokio::test]
+async fn the_removal_of_a_value_that_responses_omit_is_an_update_by_itself() {
+    let time = json!({"type": "string", "format": "date-time", "readOnly": true});
+    let topics = json!({"type": "array", "items": text()});
+    let document = document("patch", json!({"topics": topics, "updated_at": time}));
+    let omitting = |store: &mut Store, line: &str, body: &Json| {
+        let stamp = |widget: &mut Json| widget["updated_at"] = json!("2020-01-01T00:00:00Z");
+        let (status, mut widget) = store.editing(line, body, stamp);
+        widget.as_object_mut().map(|all| all.remove("topics"));
+        (status, widget)
+    };
+    let ignoring =
+        json!({"name": "a", "topics": ["a"], "lifecycle": {"ignore_changes": ["topics"]}});
+    for (config, stored) in [(json!({"name": "a"}), json!([])), (ignoring, json!(["a"]))] {
+        let mut api = api(&document, "", omitting).await;
+        api.apply(&json!({"name": "a", "topics": ["a"]})).await;
+        api.converges(&config).await;
+        assert_eq!(api.first()["topics"], stored);
+    }
+}

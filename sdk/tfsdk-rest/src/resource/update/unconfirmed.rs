@@ -79,6 +79,14 @@ pub(super) fn unconfirmed(resource: &RestResource, decision: &Decision) -> Vec<U
     unchanged.into_values().collect()
 }
 
+/// Whether an update would clear an unconfigured value that the object may still have.
+pub(crate) fn has_pending_removal(resource: &RestResource, decision: &Decision) -> bool {
+    let values = unconfirmed(resource, decision);
+    values
+        .iter()
+        .any(|value| value.can_be_sent && !value.is_configured)
+}
+
 /// Whether removing the argument from the configuration makes an update clear it on the server. With `clear: omit`, no
 /// request does.
 fn is_cleared_on_removal(attribute: &Attribute) -> bool {

@@ -32,12 +32,12 @@ pub(crate) use uncarried::{
 
 use super::{FollowUp, Write, follow_ups, in_body};
 use crate::convergence::expect_new_secrets;
-use crate::declaration::{Method, Operation, Resource, When};
+use crate::declaration::{Method, Operation, Plan, Presence, Resource, When};
 use crate::failure::Failure;
 use crate::resource::plan::write_only_versions;
 use crate::resource::update::{decide, unconfirmed};
 use crate::resource::{RestResource, switches};
-use crate::value::member;
+use crate::value::{member, put};
 use crate::wire::request::{Content, Decision};
 use tfsdk::Value;
 use tfsdk::resource::{ModifyPlanRequest, ModifyPlanResponse};
@@ -60,6 +60,9 @@ pub(crate) fn check_planned_update(
     let mut decision = decide::decide(resource, planned, nothing_ignored);
     // A value that a failed update may have changed is reported even by a plan without changes.
     unconfirmed::warn_of_unconfirmed_values(resource, &decision, diagnostics);
+    if response.plan == *request.prior && unconfirmed::has_pending_removal(resource, &decision) {
+        force_update(declaration, &mut response.plan);
+    }
     if response.plan == *request.prior {
         return;
     }
@@ -68,6 +71,16 @@ pub(crate) fn check_planned_update(
     uncarried::warn_of_fixed_changes(resource, &decision, diagnostics);
     if may_renew_secrets(resource, &decision, request.config) {
         expect_new_secrets(declaration, request.config, &mut response.plan);
+    }
+}
+
+/// Terraform sends no update without a diff. This makes one of the values that any update may change, such as `updated_at`.
+/// An unknown id would do too, but would replace the resources that refer to it.
+fn force_update(declaration: &Resource, plan: &mut Value) {
+    for attribute in declaration.attributes {
+        if attribute.presence == Presence::Computed && attribute.plan == Plan::ChangesOnUpdate {
+            put(plan, attribute.name, Value::unknown());
+        }
     }
 }
 
