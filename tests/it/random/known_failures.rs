@@ -3,8 +3,6 @@
 //! Each has a seed on which it must occur, so the test fails once the fault is fixed. A random run with `--nocapture`
 //! prints the seeds on which they do.
 //!
-//! `sweep::pinned` has one more: a create-only secret that is removed from the elements of a set stays, with a warning.
-//!
 //! These seeds fail, and nothing excuses them:
 //!
 //! | Test | Seeds | What happens |

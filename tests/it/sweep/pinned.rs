@@ -1,7 +1,6 @@
 //! Combinations that only thousands of draws reach, written out so that every run has them.
 
 use super::draw::{Draw, Field, Merge, Place, Shown, Type, Update};
-use super::excuses::Excuse;
 use super::keys::{Feature, Key};
 use super::steps::{Refusal, Step, transitions};
 use {Feature::*, Key::*, Refusal::*, Shown::*, Step::*};
@@ -43,20 +42,6 @@ impl Pinned {
         assert!(self.0.is_valid(), "{}", self.0.summary());
         let steps = transitions(&self.0, &[true; 2], &[&[Create], steps].concat());
         assert_eq!(super::check(0, (self.0, steps), true).line(), None);
-    }
-
-    /// A known fault: the last step leaves a removed value on the server, and only warns. Fails once that is mended.
-    #[track_caller]
-    fn warns_that_value_stays(self, steps: &[Step]) {
-        let transitions = transitions(&self.0, &[true; 2], &[&[Create], steps].concat());
-        let outcome = super::check(0, (self.0, transitions), true).outcome;
-        let fault = outcome.fault.map(|(step, fault)| (step, fault.kind));
-        let last = steps.last().copied();
-        assert_eq!(
-            fault,
-            last.map(|step| (step, super::Kind::RemovedValueStays))
-        );
-        assert!(outcome.excuses.contains(&Excuse::CreateOnlyRemoved));
     }
 }
 
@@ -268,7 +253,7 @@ fn a_hidden_value_neither_stays_nor_goes_without_a_warning() {
         &[HolderUnique],
     )
     .field(Type::Text, Omitted, &[Replace, Password])
-    .warns_that_value_stays(&[Remove]);
+    .passes(&[Remove]);
     draw(Update::Put, Merge::Replace, Place::Top, &[])
         .field(Type::Integer, Omitted, &[ReadNever, DefaultServer])
         .passes(&[Remove, Import, ChangeNote]);

@@ -1,5 +1,5 @@
-//! Finds the create-only values that were removed from the configuration and stay on the server. They are optional and
-//! computed, so Terraform plans no change, and only the private state knows that they were configured.
+//! Finds the create-only values that were removed from the configuration, and for which the framework plans no replacement.
+//! Most are optional and computed, so Terraform plans no change, and only the private state knows that they were configured.
 //!
 //! ```text
 //! first apply    zone = "b"    `configured` returns the key "/zone", for the private state
@@ -44,25 +44,42 @@ pub(crate) fn removed(
     prior: &Value,
 ) -> BTreeSet<String> {
     let mut addresses = BTreeSet::new();
-    let has_create_only_member = |attribute: &Attribute| attribute.kind.has(|inner| inner.replaces);
-    if keys.is_empty() && !attributes.iter().any(has_create_only_member) {
+    if keys.is_empty() {
         return addresses;
     }
     let traversal = Traversal::new(attributes, [prior]);
     traversal.inspect(config, |place, config, [prior]| {
-        let attribute = place.attribute;
-        // The plan engine of `tfsdk` takes an edited list element without a key for a new one. So it plans no
-        // replacement if a create-only value is removed from that element, even if the value is not computed.
-        let is_in_edited_element = place.in_list && !place.in_renamed_element;
-        let is_missed_by_engine =
-            is_in_edited_element && attribute.replaces && !attribute.may_be_computed();
-        let was_configured = is_missed_by_engine || keys.contains(&place.key);
-        if config.is_null() && was_configured && !is_default(attribute, prior) {
+        if config.is_null() && keys.contains(&place.key) && !is_default(place.attribute, prior) {
             addresses.insert(place.address());
         }
         Then::Descend
     });
     addresses
+}
+
+/// Whether `config` removes a create-only value that is not computed from an element inside `attribute`. The framework takes
+/// an edited element without a key for a new one, which has lost nothing.
+pub(crate) fn is_removed_from_element(
+    attribute: &'static Attribute,
+    config: &Value,
+    prior: &Value,
+) -> bool {
+    let is_fixed = |inner: &Attribute| inner.replaces && inner.presence == Presence::Optional;
+    if !attribute.kind.has(is_fixed) {
+        return false;
+    }
+    let mut is_removed = false;
+    let traversal = Traversal::new(std::slice::from_ref(attribute), [prior]);
+    traversal.inspect(config, |place, config, [prior]| {
+        if place.in_renamed_element || place.is_of_other_variant {
+            return Then::Skip;
+        }
+        let inner = place.attribute;
+        is_removed |=
+            place.in_list && is_fixed(inner) && config.is_null() && !is_default(inner, prior);
+        Then::Descend
+    });
+    is_removed
 }
 
 /// Whether Terraform keeps the prior value when the argument is removed from the configuration.

@@ -1,9 +1,9 @@
 //! Plans the arguments that an earlier apply has set, and that the configuration no longer has. If such an argument is
 //! also computed, the framework keeps its prior value, and the plan would show nothing.
 
-use crate::convergence::plan;
+use crate::convergence::{create_only, plan};
 use crate::private_state::Record;
-use crate::resource::{RestResource, switches};
+use crate::resource::{RestResource, members, switches};
 use crate::value::put;
 use tfsdk::resource::{ModifyPlanRequest, ModifyPlanResponse};
 use tfsdk::{AttributePath, Value};
@@ -32,5 +32,25 @@ pub(super) fn plan_resets(
         response
             .requires_replace
             .push(AttributePath::root().attribute(name));
+    }
+    // The first configuration after an import has removed nothing, although it may lack a value.
+    if !memory.is_imported() {
+        replace_for_elements(resource, request, response);
+    }
+}
+
+/// Plans a replacement if an element loses a create-only value, unless it has requests of its own, which replace only it.
+fn replace_for_elements(
+    resource: &RestResource,
+    request: &ModifyPlanRequest<'_>,
+    response: &mut ModifyPlanResponse,
+) {
+    for attribute in resource.declaration.attributes {
+        if !members::has_members(resource.declaration, attribute)
+            && create_only::is_removed_from_element(attribute, request.config, request.prior)
+        {
+            let path = AttributePath::root().attribute(attribute.name);
+            response.requires_replace.push(path);
+        }
     }
 }

@@ -45,6 +45,10 @@ pub(crate) fn recall_applied(
     let Some(outline) = &record.configured else {
         return;
     };
+    // A write-only argument that the last apply did not have is new to the object, with or without a version.
+    record
+        .untracked
+        .retain(|secret| has_address(outline, secret));
     // While `created` is true, a null in the state proves that a create-only argument was never sent, so configuring it
     // replaces the object. That would be wrong for `seed` in the table above.
     if had_write_only_value(attributes, outline, prior) {
@@ -95,6 +99,14 @@ pub(crate) fn note_untracked(resource: &RestResource, added: &[String]) {
                 .insert((*secret).to_owned());
         }
     }
+}
+
+/// Whether `outline` has the argument at the dotted `address`, which is outside of collections.
+fn has_address(outline: &Json, address: &str) -> bool {
+    let mut names = address.split('.');
+    names
+        .try_fold(outline, |object, name| object.get(name))
+        .is_some()
 }
 
 fn is_optional_computed(attribute: &Attribute) -> bool {

@@ -229,20 +229,14 @@ impl Widget<'_> {
         }
     }
 
-    /// The two wrong results that `docs/start/limits.md` admits with a warning. No read shows either value.
+    /// The wrong result that `docs/start/limits.md` admits: no response has shown a removed value, so the plan has no diff,
+    /// and only names the value.
     fn is_stated_limit(&self, fault: &Fault, outcome: &Outcome) -> bool {
         let subject = &self.draw.fields[0];
-        let warning = match fault.kind {
-            Kind::RemovedValueStays if subject.shown == Shown::Omitted => {
-                "The API may have another value than the state"
-            }
-            Kind::ChangeNotStored if self.draw.is_create_only(subject) => {
-                "A write-only value is tracked from now on"
-            }
-            _ => return false,
-        };
-        let is_of_subject = fault.detail.contains(&format!("`{}`", subject.name));
-        is_of_subject && outcome.text().contains(warning)
+        fault.kind == Kind::RemovedValueStays
+            && fault.detail.contains(&format!("`{}`", subject.name))
+            && subject.shown == Shown::Omitted
+            && self.is_named(outcome, subject)
     }
 
     /// `before` is null if the apply has created the widget.
