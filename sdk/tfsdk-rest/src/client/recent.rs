@@ -1,4 +1,4 @@
-//! Tracks the objects that this run of Terraform has created or adopted, and not read since, and those that it has
+//! Tracks the objects that this run of Terraform has created, adopted or imported, and not read since, and those that it has
 //! refreshed, and not planned since.
 
 use std::collections::btree_map::Entry;
@@ -16,6 +16,8 @@ struct Creates {
     by_object: BTreeMap<String, Created>,
     /// When an object was last created that others refer to by this value.
     by_key: BTreeMap<String, Instant>,
+    /// The objects whose last read was that of an import.
+    imported: BTreeSet<String>,
     refreshed: BTreeSet<String>,
 }
 
@@ -89,6 +91,18 @@ impl Recent {
     pub(crate) fn take_refresh(&self, object: impl FnOnce() -> String) -> bool {
         let refreshed = &mut self.lock().refreshed;
         !refreshed.is_empty() && refreshed.remove(&object())
+    }
+
+    pub(crate) fn note_read(&self, object: String, is_import: bool) {
+        if is_import {
+            self.lock().imported.insert(object);
+        } else {
+            self.lock().imported.remove(&object);
+        }
+    }
+
+    pub(crate) fn has_imported(&self, object: &str) -> bool {
+        self.lock().imported.contains(object)
     }
 
     fn lock(&self) -> MutexGuard<'_, Creates> {

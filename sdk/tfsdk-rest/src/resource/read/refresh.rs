@@ -17,6 +17,7 @@ use crate::failure::Failure;
 use crate::hooks::Known;
 use crate::private_state::Record;
 use crate::resource::absence::{self, Existence};
+use crate::resource::identity::object_key::object_key;
 use crate::resource::identity::{self, instances, reused_id};
 use crate::resource::preserve::before::has_earlier_stamp;
 use crate::resource::state::settle;
@@ -136,6 +137,8 @@ async fn new_state(
     }
 
     unfinished::hide_resent(resource, &mut state);
+    let key = object_key(declaration, &state);
+    exchange.client.recent.note_read(key, is_import);
 
     // Terraform counts a change of the private state as drift. So a refresh that finds no drift discards what it has
     // recorded there, unless it is this provider's first read of the object.

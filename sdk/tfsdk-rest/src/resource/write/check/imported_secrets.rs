@@ -7,9 +7,13 @@
 //! | `{"X-Key": "s3"}` | `{}` | The secret is erased |
 
 use crate::convergence::unconfigured_secrets;
+use crate::declaration::Attribute;
 use crate::failure::{Failure, Stop};
 use crate::resource::RestResource;
+use crate::resource::identity::object_key::object_key;
 use crate::wire::request::Content;
+use tfsdk::Value;
+use tfsdk_conventions::secret;
 
 pub(crate) fn check_imported_secrets(
     resource: &RestResource,
@@ -25,11 +29,11 @@ pub(crate) fn check_imported_secrets(
     let mut secrets = unconfigured_secrets(declaration.attributes, content);
     // In a shared collection (`own: listed`), an update leaves the unconfigured elements alone.
     secrets.retain(|address| !declaration.binding.owns_listed.contains(&address.as_str()));
-    // Users may have configured it since the import, in a plan without changes. Nothing shows that, and the removal of
-    // a whole collection, such as `variables`, is an everyday change. The plan has its line, and a warning names it.
-    for attribute in declaration.attributes {
-        if attribute.sensitive && attribute.kind.element().is_some() {
-            secrets.remove(attribute.name);
+    if !is_run_of_import(resource, content.prior) {
+        for attribute in declaration.attributes {
+            if is_everyday_collection(attribute) {
+                secrets.remove(attribute.name);
+            }
         }
     }
     if secrets.is_empty() {
@@ -45,4 +49,20 @@ pub(crate) fn check_imported_secrets(
     Err(failure
         .or_advise("To keep the secret, configure it or add it to `ignore_changes`. To erase it, configure an empty value.")
         .stopping(Stop::Secret))
+}
+
+/// Whether an `import` block has just read the object, so that no earlier configuration can have had its values.
+/// Terraform generates configuration only for such a block.
+fn is_run_of_import(resource: &RestResource, prior: &Value) -> bool {
+    let key = object_key(resource.declaration, prior);
+    let client = resource.client.as_ref();
+    client.is_some_and(|client| client.recent.has_imported(&key))
+}
+
+/// Whether it is a hidden map or list such as `variables`, and not one such as `passwords`. Users often remove one, and a plan
+/// without changes leaves no sign that they have configured it since the import.
+fn is_everyday_collection(attribute: &Attribute) -> bool {
+    attribute.sensitive
+        && attribute.kind.element().is_some()
+        && !secret::mentions_credential(attribute.name)
 }
