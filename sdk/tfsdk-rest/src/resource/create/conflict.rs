@@ -19,7 +19,7 @@ use crate::exchange::Exchange;
 use crate::failure::{Failure, Observation};
 use crate::resource::concurrency::lock::{self, Lock};
 use crate::resource::identity::object_key::object_key;
-use crate::resource::lookup::in_list::{self, Listed, Pages, Seen};
+use crate::resource::lookup::in_list::{self, Listed, ListedId, Pages, Seen};
 use crate::resource::lookup::occupant;
 use crate::resource::{RestResource, absence, identity};
 use crate::schema::is_valid;
@@ -41,7 +41,10 @@ pub(super) enum Before {
     /// sent, but must not return this one.
     Namesake(Value),
     /// The list had objects with these ids, so the create must return another.
-    Listed { ids: Vec<Value>, is_complete: bool },
+    Listed {
+        ids: Vec<ListedId>,
+        is_complete: bool,
+    },
     /// An object was adopted, and nothing is left to create.
     Adopted,
 }
@@ -54,19 +57,31 @@ impl Before {
         }
     }
 
-    /// Whether the list had `object` before the create. The server may use an id again that this run has deleted since.
     pub(super) fn was_listed(
         &self,
         declaration: &'static Resource,
         exchange: &Exchange<'_>,
         object: &Value,
     ) -> bool {
-        let (Self::Listed { ids, .. }, Some(name)) = (self, identity::own_id(declaration)) else {
-            return false;
+        self.listed_id(declaration, exchange, object).is_some()
+    }
+
+    /// What the list had for `object` before the create. The server may use an id again that this run has deleted since.
+    pub(super) fn listed_id(
+        &self,
+        declaration: &'static Resource,
+        exchange: &Exchange<'_>,
+        object: &Value,
+    ) -> Option<&ListedId> {
+        let Self::Listed { ids, .. } = self else {
+            return None;
         };
-        let id = at(object, name);
+        let id = at(object, identity::own_id(declaration)?);
         let deletions = exchange.client.deletions.of(declaration.type_name);
-        !id.is_null() && ids.contains(id) && !deletions.has_id(id)
+        if id.is_null() || deletions.has_id(id) {
+            return None;
+        }
+        ids.iter().find(|listed| listed.id == *id)
     }
 
     pub(super) fn is_namesake(&self, declaration: &'static Resource, object: &Value) -> bool {

@@ -13,12 +13,12 @@ use crate::declaration::{OnConflict, Safeguard};
 use crate::failure::{Failure, Observation};
 use crate::resource::identity::{self, instances};
 use crate::resource::import;
-use crate::resource::lookup::occupant;
+use crate::resource::lookup::{in_list, occupant};
 use tfsdk::Value;
 use tfsdk::resource::CreateResponse;
 
 /// `object` has the id that the create has led to.
-pub(super) fn refuse_existing(
+pub(super) async fn refuse_existing(
     creation: &Creation<'_>,
     object: &NewObject,
     response: &mut CreateResponse,
@@ -32,7 +32,7 @@ pub(super) fn refuse_existing(
         "with 200, which means that it is not new"
     } else if belongs_to_sibling(creation, state) {
         "that another resource has just created"
-    } else if was_listed(creation, state) {
+    } else if was_listed(creation, state).await {
         "that the API's list had before"
     } else if is_older(creation, object) {
         "that is older than the request"
@@ -65,10 +65,17 @@ fn belongs_to_sibling(creation: &Creation<'_>, state: &Value) -> bool {
         && !instances::claim(declaration, exchange.client, state)
 }
 
-fn was_listed(creation: &Creation<'_>, state: &Value) -> bool {
-    creation
-        .before
-        .was_listed(creation.declaration, creation.exchange, state)
+/// An id without any value was a free slot, unless the list never has more than ids.
+async fn was_listed(creation: &Creation<'_>, state: &Value) -> bool {
+    let (declaration, exchange) = (creation.declaration, creation.exchange);
+    let Some(listed) = creation.before.listed_id(declaration, exchange, state) else {
+        return false;
+    };
+    if !listed.is_bare {
+        return true;
+    }
+    let (now, _) = Box::pin(in_list::walk_list(declaration, exchange, state, |_| {})).await;
+    !now.element.as_ref().is_some_and(in_list::has_details)
 }
 
 fn is_older(creation: &Creation<'_>, object: &NewObject) -> bool {

@@ -170,7 +170,7 @@ async fn identify_and_complete(
     response: &mut CreateResponse,
 ) -> Result<(), Failure> {
     let object = identify::identify_created(creation, response).await?;
-    existing::refuse_existing(creation, &object, response)?;
+    existing::refuse_existing(creation, &object, response).await?;
     response.created(object.state.clone());
     orphans::warn_of_duplicates(creation, &object.state, &mut response.diagnostics);
     let first_state = object.state.clone();

@@ -163,6 +163,19 @@ pub(crate) async fn look_alikes(
     similar
 }
 
+/// The id of a listed element.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct ListedId {
+    pub id: Value,
+    /// The element has no other property.
+    pub is_bare: bool,
+}
+
+/// Whether a listed `element` has more than its id.
+pub(crate) fn has_details(element: &Json) -> bool {
+    element.as_object().into_iter().flatten().count() > 1
+}
+
 /// The values of `id_attribute` that the list has below the parents in `known`.
 pub(crate) async fn listed_ids(
     declaration: &'static Resource,
@@ -170,13 +183,16 @@ pub(crate) async fn listed_ids(
     known: &Value,
     id_attribute: &str,
     pages: Pages,
-) -> (Vec<Value>, Seen) {
+) -> (Vec<ListedId>, Seen) {
     let mut parents = known.clone();
     put(&mut parents, id_attribute, Value::Null);
     let mut ids = Vec::new();
-    let seen = each_in_pages(declaration, exchange, known, pages, |object, _| {
+    let seen = each_in_pages(declaration, exchange, known, pages, |object, json| {
         if !has_other_parent(declaration, &parents, &object) {
-            ids.push(at(&object, id_attribute).clone());
+            ids.push(ListedId {
+                id: at(&object, id_attribute).clone(),
+                is_bare: !has_details(json),
+            });
         }
         ControlFlow::Continue(())
     })
