@@ -74,3 +74,20 @@ async fn an_entry_of_a_map_is_removed_if_it_is_empty() {
         .await;
     assert_eq!(api.first()["settings"], json!({"host": "h", "port": ""}));
 }
+
+#[tokio::test]
+async fn a_new_element_overwrites_no_value_of_others() {
+    let mut api = relay(LISTED, Json::Null).await;
+    api.converges(&settings(&["host"])).await;
+    let with_port =
+        |value| json!([{"name": "host", "value": "set"}, {"name": "port", "value": value}]);
+    api.set("settings", with_port("theirs"));
+    let error = api.fails(&settings(&["host", "port"])).await;
+    assert!(error.contains("already has one"), "{error}");
+    assert_eq!(api.first()["settings"], with_port("theirs"));
+
+    api.converges(&json!({"name": "a", "settings": with_port("theirs")}))
+        .await;
+    api.converges(&settings(&["host", "port"])).await;
+    assert_eq!(api.first()["settings"], with_port("set"));
+}

@@ -180,7 +180,7 @@ blocks! {
         Duplicates = "duplicates": Flag => "A create is not repeated after a 503 if the API shows an object with its values.";
         RenewedSecrets = "renewed_secrets": Flag => "The state takes a new secret that an update returns, and the apply fails if the returned value may be one. Otherwise the state keeps the old one, and the apply warns.";
         UnmanagedValues = "unmanaged_values": Flag => "A request omits an unmanaged property that a rejection names only with evidence that this erases nothing, and a write fails if it has lost a value that its plan did not show.";
-        ExistingObjects = "existing_objects": Flag => "A create fails if it returns an old object, or one that another resource has just created.";
+        ExistingObjects = "existing_objects": Flag => "A create fails if it returns an old object, or one that another resource has just created. A write stops if it adds an element to a shared list that has its key with other values.";
         ExistingOn200 = "existing_on_200": Flag => "A create fails if it returns 200. On with `existing_objects` if the document describes a 200 for an existing object beside a 201.";
         Absence = "absence": Flag => "Neither an HTML page nor a response with an unknown flag or word in place of its list shows that an object is gone.";
         KnownOutcomes = "known_outcomes": Flag => "A write fails if the outcome of its task is unknown, and no request inherits the wait of another step.";

@@ -10,11 +10,13 @@
 //! | Which shared collections does a request overwrite? | `overwritten` |
 //! | How does a write get the foreign elements? | `send_back` |
 //! | Where do they go among the managed ones? | `order` |
+//! | Would a new element overwrite one of them? | `takeover` |
 
 mod elements;
 mod order;
 mod overwritten;
 mod send_back;
+mod takeover;
 
 pub(crate) use overwritten::shared_in;
 pub(crate) use send_back::decision_with_foreign_elements;

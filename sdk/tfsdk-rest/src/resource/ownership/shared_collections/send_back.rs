@@ -11,6 +11,7 @@
 
 use super::elements::empty;
 use super::order::{interleaved, order_of_set, places_of_foreign};
+use super::takeover::require_no_takeover;
 use super::{shared_in, split};
 use crate::convergence::typed;
 use crate::declaration::Attribute;
@@ -57,6 +58,7 @@ pub(crate) async fn decision_with_foreign_elements(
     let mut decision = write.decision.clone();
     for (address, attribute) in replaced {
         let stored = at(&current, address);
+        require_no_takeover(write, (address, attribute), stored)?;
         let foreign = sendable_foreign(write, address, attribute, stored, &masks);
         include_foreign(write, address, attribute, stored, &foreign, &mut decision);
     }
