@@ -160,3 +160,28 @@ async fn a_response_without_its_list_is_empty_if_it_confirms_or_the_mapping_says
         }
     }
 }
+
+#[tokio::test]
+async fn a_blank_response_is_an_empty_list_unless_the_server_has_shown_another() {
+    let keys = "list: {call: GET /widgets, pagination: none}, read: {list: GET /widgets}";
+    for omits_empty_values in [true, false] {
+        let respond = move |store: &mut Store, line: &str, body: &Json| {
+            if !line.starts_with("GET /widgets") {
+                return store.respond(line, body);
+            }
+            let is_gateway_broken = store.count == 1;
+            match store.widgets.list("/widgets") {
+                items if is_gateway_broken || (items.is_empty() && omits_empty_values) => {
+                    (200, json!({}))
+                }
+                items => (200, json!({"total": items.len(), "items": items})),
+            }
+        };
+        let mut api = api(&enveloped(), &mapping(keys), respond).await;
+        api.converges(&json!({"name": "a"})).await;
+        api.store().count = 1;
+        let is_refreshed = api.core.refresh(WIDGET).await.is_ok();
+        assert_eq!(is_refreshed, omits_empty_values);
+        assert_eq!(api.core.state(WIDGET).is_none(), omits_empty_values);
+    }
+}

@@ -33,6 +33,8 @@ pub(crate) struct Record {
     pub etag: Option<String>,
     /// The differences that remained after the last write.
     pub findings: Vec<Finding>,
+    /// The response whose list has the object is not `{}` when that list is empty (see `exchange::blank_lists`).
+    pub has_lasting_envelope: bool,
     /// The object was imported, so the state may lack its secrets. Set by the first update; `memory` has it until then.
     pub imported: bool,
     /// The delete was accepted, but a request after it has failed, so the object stays in the state.
@@ -99,6 +101,7 @@ impl Record {
             login: string("login"),
             etag: string("etag"),
             findings: json("findings").map(findings::decode).unwrap_or_default(),
+            has_lasting_envelope: json("lasting_envelope").is_some(),
             imported: json("imported").is_some(),
             is_half_deleted: json("half_deleted").is_some(),
             is_half_made: json("half_made").is_some(),
@@ -130,6 +133,11 @@ impl Record {
             ("half_deleted", self.is_half_deleted, loaded.is_half_deleted),
             ("half_made", self.is_half_made, loaded.is_half_made),
             ("imported", self.imported, loaded.imported),
+            (
+                "lasting_envelope",
+                self.has_lasting_envelope,
+                loaded.has_lasting_envelope,
+            ),
             ("singleton", self.singleton, loaded.singleton),
         ] {
             if flag != before {

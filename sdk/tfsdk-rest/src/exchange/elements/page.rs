@@ -27,6 +27,8 @@ impl Elements<'_> {
             )));
         };
         let items = self.take_items(&mut envelope, accepted)?;
+        self.exchange
+            .note_envelope(self.operation, &envelope, items.is_empty());
         let mut page = Page {
             envelope,
             unconverted_envelope: None,
@@ -96,6 +98,9 @@ impl Elements<'_> {
     }
 
     fn omits_list(&self, json: &Json) -> bool {
+        if self.exchange.is_wrongly_blank(self.operation, json) {
+            return false;
+        }
         let resource = self.exchange.resource;
         if resource.is_some_and(|resource| resource.binding.element.is_some()) {
             return parent_omits_collection(self.operation, json);

@@ -73,6 +73,25 @@ pub(crate) fn parent_omits_collection(read: &Operation, json: &Json) -> bool {
     is_identified || !has_condition(holder)
 }
 
+/// Whether `json` has a property beside the collection of `read` that it would also have without elements: an id, a report of
+/// success, or a zero value, which a server that omits an empty list with everything else would have omitted.
+pub(crate) fn has_lasting_property(read: &Operation, json: &Json) -> bool {
+    let is_lasting = |(name, value): (&String, &Json)| {
+        let is_zero = value.is_null()
+            || value
+                .scalar_text()
+                .is_some_and(|text| matches!(text.as_str(), "" | "0" | "false"));
+        is_zero || id::KEYS.contains(&fold(name).as_str())
+    };
+    let collection = PropertyPath::new(read.unwraps)
+        .steps()
+        .next()
+        .unwrap_or_default();
+    let members = json.as_object().into_iter().flatten();
+    let mut others = members.filter(|(name, _)| **name != collection);
+    others.any(is_lasting) || says_all_is_well(json)
+}
+
 /// Whether a step of `unwraps` selects one of any number of objects: `0`, `*` or a placeholder such as `{name}`.
 pub(super) fn selects(step: &str) -> bool {
     matches!(step, "0" | "*") || placeholder::address(step).is_some()

@@ -33,7 +33,9 @@ mod walk;
 
 pub(crate) use body::{as_utf_8, parse, parse_quietly};
 pub(crate) use deletion::{Deletion, is_own_status, with_own_statuses};
-pub(crate) use empty_collection::{has_unknown_report, omits_collection, parent_omits_collection};
+pub(crate) use empty_collection::{
+    has_lasting_property, has_unknown_report, omits_collection, parent_omits_collection,
+};
 pub(crate) use envelope::{undocumented_envelope, unwrap};
 pub(crate) use gone::{
     has_nothing, is_empty_for_null, lacks_object, may_lack_object, read_has, says_gone,

@@ -186,12 +186,20 @@ impl Collection {
         // The read's `unwraps` is the path to the collection.
         if let Some(body) = &body
             && unwrap(body, self.read.unwraps).is_none()
-            && !parent_omits_collection(self.read, body)
+            && (write.exchange.is_wrongly_blank(self.read, body)
+                || !parent_omits_collection(self.read, body))
         {
             let failure = write
                 .exchange
                 .error_in_success(accepted, "the parent object");
             return Err(failure.and("Nothing was changed."));
+        }
+        if let Some(body) = &body {
+            let collection = unwrap(body, self.read.unwraps);
+            let is_empty = collection
+                .and_then(Json::as_array)
+                .is_some_and(<[Json]>::is_empty);
+            write.exchange.note_envelope(self.read, body, is_empty);
         }
         match body.and_then(|body| self.take_parent(body)) {
             Some(parent @ Json::Object(_)) => Ok(parent),
