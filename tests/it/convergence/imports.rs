@@ -137,3 +137,41 @@ async fn an_imported_number_stays_when_it_is_removed_unless_it_is_only_optional(
         assert_eq!(api.first()["size"], stored, "{mapping}");
     }
 }
+
+#[tokio::test]
+async fn an_imported_sensitive_map_is_removed_only_in_a_later_run() {
+    let map = json!({"type": "object", "additionalProperties": text()});
+    for (name, is_removable) in [("variables", true), ("passwords", false)] {
+        let document = document("put", json!({name: map}));
+        let mapping = json!({"resources": {"widget": {"attributes": {name: {"sensitive": true, "optional": true}}}}});
+        let mut api = api(&document, &mapping.to_string(), Store::respond).await;
+        api.converges(&json!({"name": "a", name: {"key": "open sesame"}}))
+            .await;
+        api.import("w1").await;
+        // After an `import` block, Terraform plans without another read.
+        let generated = json!({"name": "a"});
+        let planned = api
+            .core
+            .plan_without_refresh(WIDGET, generated.clone())
+            .await;
+        assert!(planned.is_err(), "{name}");
+        let later = api.core.plan(WIDGET, generated).await;
+        assert_eq!(later.is_ok(), is_removable, "{name}");
+    }
+}
+
+#[tokio::test]
+async fn an_import_resets_no_enum_to_its_unspecified_value() {
+    let values = ["GRADE_UNSPECIFIED", "LOW", "HIGH"];
+    let grade = json!({"type": "string", "enum": values, "default": values[0]});
+    let mut api = api(
+        &document("patch", json!({"grade": grade})),
+        "",
+        Store::respond,
+    )
+    .await;
+    api.converges(&json!({"name": "a", "grade": "LOW"})).await;
+    api.import("w1").await;
+    api.stays_settled(&json!({"name": "a"})).await;
+    assert_eq!(api.first()["grade"], "LOW");
+}

@@ -236,3 +236,24 @@ async fn only_the_same_letters_spare_an_imported_object_its_replacement() {
         }
     }
 }
+
+#[tokio::test]
+async fn trailing_zeros_count_in_a_version_and_not_in_an_amount() {
+    for (name, is_equal) in [
+        ("unit_price", true),
+        ("runtime_version", false),
+        ("cost_center", false),
+    ] {
+        let document = document("patch", json!({name: text()}));
+        let mut api = api(&document, "", move |store, line, body| {
+            store.editing(line, body, |widget| widget[name] = json!("0.5"))
+        })
+        .await;
+        let config = json!({"name": "a", name: "0.50"});
+        if is_equal {
+            api.converges(&config).await;
+        } else {
+            api.fails(&config).await;
+        }
+    }
+}

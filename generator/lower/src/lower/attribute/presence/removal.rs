@@ -122,9 +122,13 @@ pub fn decide(facts: &Facts, decided: &mut Decided) {
     };
 }
 
-/// The default, unless it is empty.
+/// The default, unless it is empty. So is the zero value of a Protobuf enum, such as `TIER_UNSPECIFIED`, for which the server
+/// chooses a real one.
 fn default(facts: &Facts) -> Option<Literal> {
-    let is_empty = |tree: &Tree| matches!(tree.to_json().as_str(), "null" | "\"\"" | "[]" | "{}");
+    let is_empty = |tree: &Tree| {
+        let json = tree.to_json();
+        matches!(json.as_str(), "null" | "\"\"" | "[]" | "{}") || json.ends_with("UNSPECIFIED\"")
+    };
     match &facts.schema.default {
         Some(tree) => facts
             .default

@@ -25,8 +25,8 @@ use crate::declaration::{Attribute, Kind, Presence};
 use crate::value::equality::json_text;
 use crate::value::secrets::mask;
 use crate::value::{Resemblance, enum_members, is_empty, is_zero, member};
-use tfsdk::Value;
-use tfsdk_conventions::secret;
+use tfsdk::{Number, Value};
+use tfsdk_conventions::{is_listed, secret};
 
 /// One value before and after a write.
 #[derive(Clone, Copy, Debug)]
@@ -41,6 +41,8 @@ pub(super) struct WrittenValue<'a> {
     pub is_secret: bool,
     /// Whether its strings are members of an enum.
     pub is_enum: bool,
+    /// Whether its name is that of an amount. `"3.10"` is then the number 3.1, and no version.
+    pub is_amount: bool,
     /// Whether the request was partial, so that the stored document may also have members that someone else has added.
     pub may_merge: bool,
     /// The type of the innermost values.
@@ -63,6 +65,7 @@ impl<'a> WrittenValue<'a> {
             stored_before,
             is_secret: node.within.secret,
             is_enum: false,
+            is_amount: names_amount(node.attribute.name),
             may_merge: false,
             scalar_kind,
             in_document: matches!(scalar_kind, Kind::Dynamic) && !node.config.is_null(),
@@ -78,6 +81,7 @@ impl<'a> WrittenValue<'a> {
             sent_before: member(self.sent_before, name),
             stored_before: member(self.stored_before, name),
             is_secret: self.is_secret || secret::mentions_credential(name),
+            is_amount: self.is_amount || names_amount(name),
             ignores_order: false,
             ..self
         }
@@ -165,6 +169,7 @@ impl<'a> WrittenValue<'a> {
             // Rounding to a float is harmless even in a document.
             (Value::Number(_), _) if is_proven() => Resemblance::Equal,
             _ if is_proven() => self.grade_equivalent(),
+            _ if self.is_amount && is_same_decimal(sent, stored) => self.grade_equivalent(),
             _ if is_zero(sent) && is_zero(stored) => self.grade_equivalent(),
             (Value::Null, _) if self.keeps_secret() || self.ignores_removal() => {
                 Resemblance::Different
@@ -276,6 +281,18 @@ impl<'a> WrittenValue<'a> {
             self.stored != self.stored_before
         }
     }
+}
+
+/// Only the last word counts: a `cost_center` is no amount.
+fn names_amount(name: &str) -> bool {
+    const AMOUNTS: &str = "amount balance budget cost discount fee height latitude length longitude percent percentage price \
+        quantity rate ratio salary tax threshold total weight width";
+    is_listed(name.rsplit('_').next().unwrap_or_default(), AMOUNTS)
+}
+
+fn is_same_decimal(sent: &Value, stored: &Value) -> bool {
+    let number = |value: &Value| Number::parse(value.as_str()?).ok();
+    number(sent).is_some_and(|sent| number(stored) == Some(sent))
 }
 
 fn innermost(kind: &'static Kind) -> &'static Kind {
