@@ -25,6 +25,7 @@ impl Objects {
         while let Some((address, attribute)) = waiting.pop_front() {
             let name = address.rsplit('.').next().unwrap_or(&address);
             let mut fields = own_fields(name, attribute);
+            fields.extend(recorded::recent_fields(attribute));
             if let Some(members) = attribute.kind.object() {
                 let digests = self.digests(members);
                 if let Some(first) = first_addresses.get(&digests) {

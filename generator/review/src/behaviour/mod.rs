@@ -14,6 +14,7 @@ mod recorded;
 mod table;
 
 pub use fields::{Fields, is_digest};
+pub use recorded::RECENT_FIELDS;
 
 use crate::decisions::{Definition, Managed, Unmanaged};
 use attributes::Objects;

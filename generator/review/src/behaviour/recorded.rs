@@ -5,8 +5,10 @@
 //! writes: {max_properties: 3}        update.max_properties: "3"
 //! ```
 
+use super::Fields;
 use gen_model::model::{
-    Attribute, AttributeMap, Conversions, Fact, KeptBy, Poll, Reason, Resource, Strictness,
+    Attribute, AttributeMap, Conversions, Fact, KeptBy, Poll, Reason, Resource, Returned,
+    Strictness,
 };
 use serde_json::{Value as Json, json};
 use std::mem::take;
@@ -58,7 +60,7 @@ pub fn take_of_attribute(attribute: &mut Attribute) -> Recorded {
     handling.reset_by_follow_up = false;
     // `unusual_guesses` has these for the whole resource.
     (handling.lock_version, handling.may_default_to_true) = (false, false);
-    // Up to 0.2.0 every attribute behaved as these say, so its records have neither.
+    // `recent_fields` has these.
     (handling.never_read, handling.stays_when_removed) = (false, false);
     let flags = [
         ("identity.key", take(&mut handling.identifies)),
@@ -98,6 +100,29 @@ pub fn take_of_attribute(attribute: &mut Attribute) -> Recorded {
         ]);
     }
     recorded
+}
+
+/// The fields that records up to 0.2.0 lack. Each is stored for every attribute to which it can apply, also if it is false, so a
+/// record without it is an older one.
+pub const RECENT_FIELDS: [&str; 2] = [NEVER_READ, STAYS_WHEN_REMOVED];
+const NEVER_READ: &str = "never_read";
+const STAYS_WHEN_REMOVED: &str = "stays_when_removed";
+
+pub fn recent_fields(attribute: &Attribute) -> Fields {
+    let (handling, mut fields) = (attribute.handling, Fields::new());
+    let is_unread = attribute.presence.is_argument()
+        && attribute.returned == Returned::Never
+        && !attribute.write_only;
+    if is_unread || handling.never_read {
+        fields.insert(NEVER_READ.to_owned(), json!(handling.never_read));
+    }
+    if attribute.is_cleared_secret() || handling.stays_when_removed {
+        fields.insert(
+            STAYS_WHEN_REMOVED.to_owned(),
+            json!(handling.stays_when_removed),
+        );
+    }
+    fields
 }
 
 /// The addresses of the arguments whose handling is not what their names suggest. Records up to 0.2.0 have none, because
