@@ -290,19 +290,3 @@ async fn an_upsert_that_returns_an_existing_object_records_nothing() {
     assert!(failure.to_string().contains("already existed"), "{failure}");
     assert!(core.state(WIDGET).is_none());
 }
-
-#[tokio::test]
-async fn a_listed_id_without_values_is_free_unless_the_list_has_only_ids() {
-    use super::api::{Store, api, document};
-    for lists_values in [true, false] {
-        let respond = move |store: &mut Store, line: &str, body: &Json| {
-            if line == "GET /widgets" && (store.widgets.is_empty() || !lists_values) {
-                return (200, json!([{"id": "w1"}]));
-            }
-            store.respond(line, body)
-        };
-        let mut api = api(&document("put", json!({})), "", respond).await;
-        let result = api.try_apply(&json!({"name": "a"})).await;
-        assert_eq!(result.is_ok(), lists_values, "{result:?}");
-    }
-}

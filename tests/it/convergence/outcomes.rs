@@ -226,3 +226,18 @@ async fn the_state_has_the_new_ids_of_the_elements_of_a_changed_list() {
         );
     }
 }
+
+#[tokio::test]
+async fn a_listed_id_without_values_is_free_unless_the_list_has_only_ids() {
+    for lists_values in [true, false] {
+        let respond = move |store: &mut Store, line: &str, body: &Json| {
+            if line == "GET /widgets" && (store.widgets.is_empty() || !lists_values) {
+                return (200, json!([{"id": "w1"}]));
+            }
+            store.respond(line, body)
+        };
+        let mut api = api(&document("put", json!({})), "", respond).await;
+        let result = api.try_apply(&json!({"name": "a"})).await;
+        assert_eq!(result.is_ok(), lists_values, "{result:?}");
+    }
+}

@@ -124,7 +124,11 @@ pub(crate) fn add_unconfirmed(resource: &RestResource, decision: &mut Decision) 
     let mut values = unconfirmed::unconfirmed(resource, decision);
     values.retain(|value| value.can_be_sent && !decision.is_ignored(&value.address));
     for value in &values {
-        decision.doubt(&value.address);
+        if value.is_in_collection {
+            decision.doubt_in_elements(&value.address);
+        } else {
+            decision.doubt(&value.address);
+        }
     }
     !values.is_empty()
 }

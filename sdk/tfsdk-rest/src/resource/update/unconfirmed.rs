@@ -13,9 +13,9 @@ use crate::convergence::findings::Mismatch;
 use crate::convergence::{Difference, observations};
 use crate::declaration::{Attribute, Clear, Presence};
 use crate::failure::Warning;
-use crate::resource::RestResource;
 use crate::resource::state::settle::Written;
 use crate::resource::write::{self, DESCEND, SKIP_MEMBERS, check};
+use crate::resource::{RestResource, members};
 use crate::value::secrets::mask;
 use crate::value::withheld::is_unavailable;
 use crate::value::{at, declared, is_empty, places, pointer};
@@ -27,6 +27,7 @@ use tfsdk::{Diagnostics, Value};
 pub(super) struct Unconfirmed {
     pub address: String,
     is_configured: bool,
+    pub is_in_collection: bool,
     /// Whether an update can bring it in line with the configuration.
     pub can_be_sent: bool,
 }
@@ -63,13 +64,18 @@ pub(super) fn unconfirmed(resource: &RestResource, decision: &Decision) -> Vec<U
             .map_or(config, |(outer, _)| at(config, outer));
         let can_be_cleared =
             !is_imported && is_cleared_on_removal(attribute) && !is_unavailable(attribute, holder);
-        // An address inside a list or map does not say which element is meant, so that value cannot be sent alone.
-        let is_outside_collections = declared(resource.declaration.attributes, &address).is_some();
-        let has_request = is_outside_collections && check::can_update(resource, chain);
-        let can_be_sent = has_request && (is_configured || can_be_cleared);
+        // An address inside a list or map does not say which element is meant, so that value can only be cleared in all.
+        let is_in_collection = declared(resource.declaration.attributes, &address).is_none();
+        let is_sendable = if is_in_collection {
+            is_unset && can_be_cleared && !members::has_members(resource.declaration, chain[0])
+        } else {
+            is_configured || can_be_cleared
+        };
+        let can_be_sent = is_sendable && check::can_update(resource, chain);
         unchanged.entry(address.clone()).or_insert(Unconfirmed {
             address,
             is_configured,
+            is_in_collection,
             can_be_sent,
         });
         SKIP_MEMBERS
@@ -109,6 +115,7 @@ pub(crate) fn warn_of_unconfirmed_values(
         address,
         is_configured,
         can_be_sent,
+        ..
     } in unconfirmed(resource, decision)
     {
         let problem = if is_configured {

@@ -229,13 +229,14 @@ impl Widget<'_> {
         }
     }
 
-    /// The wrong result that `docs/start/limits.md` admits: no response has shown a removed value, so the plan has no diff,
-    /// and only names the value.
+    /// The wrong result that `docs/start/limits.md` admits: no response has shown a removed value, so a plan without
+    /// other changes has no diff, and only names the value.
     fn is_stated_limit(&self, fault: &Fault, outcome: &Outcome) -> bool {
         let subject = &self.draw.fields[0];
         fault.kind == Kind::RemovedValueStays
             && fault.detail.contains(&format!("`{}`", subject.name))
             && subject.shown == Shown::Omitted
+            && !outcome.has_changes
             && self.is_named(outcome, subject)
     }
 

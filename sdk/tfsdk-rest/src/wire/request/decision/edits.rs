@@ -73,6 +73,11 @@ impl Decision {
         self.unchanged.retain(|(secret, _)| *secret != address);
     }
 
+    /// The same for a member of each element of a collection.
+    pub(crate) fn doubt_in_elements(&mut self, address: &str) {
+        places::replace(self.prior_mut(), address, |_| Value::unknown());
+    }
+
     /// Clears the removed parts of the attribute at `address` by sending `how`.
     pub(crate) fn clear(&mut self, address: &str, how: Value) {
         put(self.plan_mut(), address, how);
