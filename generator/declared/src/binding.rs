@@ -88,6 +88,13 @@ pub(crate) fn binding(resource: &model::Resource) -> declared::Binding {
     waiting::waiting(built, &resource.waiting)
 }
 
+pub(crate) fn cascades(cascades: &model::Cascades) -> &'static [declared::Cascade] {
+    slice(cascades.children.iter().map(|child| {
+        let link = (text(&child.attribute), text(&child.parent_attribute));
+        declared::cascade(text(&child.resource), link, pairs(&child.scope))
+    }))
+}
+
 fn further_request(then: &model::Then) -> declared::Then {
     let call = operation(&then.call);
     let when = same_variant!(then.when, When => When: Create Update Either BeforeDelete Delete);

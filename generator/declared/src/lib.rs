@@ -85,6 +85,10 @@ fn with_layouts(
                 layout: layout_of(name, resource).map(leak),
                 default_values: slice(model.extensions.defaulted(name).map(text)),
                 safeguards: model.own_safeguards(name).map(slice),
+                forced_by: model
+                    .cascades(name)
+                    .map_or("", |cascades| text(&cascades.forced_by)),
+                cascades: model.cascades(name).map_or(&[][..], binding::cascades),
                 ..plain
             }
         }),

@@ -46,7 +46,11 @@ pub(crate) fn lower_vicinity(
 
     let part = Part::resources(&subjects, proposed);
     let ((alone, _), _) = lower_warned(Some(part), api, mapping, inputs, &mut Sink::default());
-    has_subjects(&alone).then_some(())?;
+    if !has_subjects(&alone)
+        || lower::cascades::may_reach_other_types(api, &alone, inputs.lock.previous())
+    {
+        return None;
+    }
     let vicinity = Vicinity {
         subjects: subjects.iter().map(|name| (*name).to_owned()).collect(),
         operations: near(api, &alone),

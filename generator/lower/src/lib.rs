@@ -252,6 +252,8 @@ pub fn analyse_again(
             model.data_sources.extend(part.data_sources);
             // The part lacks the types that it refers to.
             lower::pages::add_references(&api, &mut model, type_name);
+            let lock = (inputs.lock.previous(), &inputs.lock.updates[..]);
+            lower::cascades::add(&api, &mapping, lock, &mut model, sink);
             (model, known)
         }
         false => lower_locked(None, &api, &mapping, inputs, sink),

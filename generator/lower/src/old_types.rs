@@ -58,6 +58,15 @@ impl OldTypes {
             .get_or_insert_default()
             .types
             .clone_from(&self.0);
+        model
+            .extensions
+            .cascades
+            .retain(|name, _| resources.contains_key(name));
+        for cascades in model.extensions.cascades.values_mut() {
+            cascades
+                .children
+                .retain(|child| resources.contains_key(&child.resource));
+        }
         for types in model.extensions.default_values.values_mut() {
             types.retain(|name| resources.contains_key(name));
         }

@@ -15,7 +15,7 @@
 //! | Where and how do bodies have it? | `wire`, `wire_form`, `value_names`, `conversions`, `expressions`, `expression_key` |
 //! | What does a request consist of? | `operation`, `method`, `parameter`, `placeholders`, `paging` |
 //! | What is the key, and where does each placeholder get its value? | `origin`, `slot`, `distinct_parameters` |
-//! | How is an object created, updated and destroyed? | `identity`, `update`, `role`, `switch`, `precondition`, `writes`, `exact_writes`, `safeguards`, `destroy` |
+//! | How is an object created, updated and destroyed? | `identity`, `update`, `role`, `switch`, `precondition`, `writes`, `exact_writes`, `safeguards`, `destroy`, `cascade` |
 //! | How is it waited for and refreshed? | `waiting`, `refresh` |
 //! | How do Terraform and its registry see a type? | `layout`, `twins`, `state`, `page` |
 //! | What refers to what? | `reference` |
@@ -29,6 +29,7 @@ mod attributes;
 mod authentication;
 mod beside;
 mod canonical_forms;
+mod cascade;
 mod change;
 mod confidence;
 mod connection;
@@ -97,6 +98,7 @@ pub use authentication::{
     Authentication, Client, Flow, Grant, KeyLocation, Names, Placement, Source,
 };
 pub use beside::{Beside, PinnedFile};
+pub use cascade::{Cascade, Cascades};
 pub use change::Change;
 pub use confidence::{Candidate, Confidence, Doubt};
 pub use connection::Connection;

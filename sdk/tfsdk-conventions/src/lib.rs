@@ -10,6 +10,7 @@
 //! | What does a status value or an error's text mean? | `status`, `absence` |
 //! | Which arguments does a provider block have? | `control`, `default_values` |
 //! | Which arguments does a write-only twin add? | `twin` |
+//! | Which argument lets a delete cascade? | `force_destroy` |
 //! | How are property paths and templates written? | `property_path`, `pointer`, `placeholder`, `template` |
 //! | Which behaviours of the runtime does a mapping choose? | `safeguard` |
 //! | How is a suggested mapping line printed? | `suggestion` |
@@ -20,6 +21,8 @@ pub mod absence;
 pub mod control;
 pub mod default_values;
 pub mod envelope;
+#[doc(hidden)]
+pub mod force_destroy;
 pub mod id;
 pub mod placeholder;
 #[doc(hidden)]

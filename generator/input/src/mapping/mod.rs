@@ -57,6 +57,7 @@ pub use read::NOTHING;
 pub use read::include::{definitions, included, read};
 pub use resource::action::{ActionMapping, EphemeralMapping};
 pub use resource::data_source::{DataSourcesMapping, Lookups};
+pub use resource::destroy::CascadesMapping;
 pub use resource::docs::PageMapping;
 pub use resource::element::ElementMapping;
 pub use resource::identity::{Id, IdentityMapping};
@@ -227,6 +228,7 @@ pub struct ResourceMapping {
     pub then: Vec<ThenMapping>,
     pub parts: PartsMapping,
     pub on_destroy: Option<OnDestroy>,
+    pub cascades: CascadesMapping,
     /// Whether an attribute has to be set to false before objects are destroyed.
     pub protect: bool,
     /// The responses that mean that an object does not exist, for operations that name none.

@@ -153,7 +153,9 @@ impl Reader<'_> {
                 Key::Consistency => resource.waiting.consistency = self.consistency(value, &place),
                 Key::Lock => resource.waiting.lock = self.lock(value, &place),
                 Key::Etag => resource.etag = self.etag(value, &place),
-                Key::OnDestroy => resource.on_destroy = self.on_destroy(value, &place),
+                Key::OnDestroy => {
+                    resource.on_destroy = self.on_destroy(value, &place, &mut resource.cascades)
+                }
                 Key::Element => resource.element = self.element(value, &place),
                 Key::Then => resource.then = self.then(value, &place, &mut resource.parts),
                 Key::Protect => resource.protect = self.flag(value, &place),

@@ -3,6 +3,7 @@
 //! ```text
 //! PUT    /policies/7 {"rules": [{"id": 3}]}   400, and 200 once the rule is gone: the check fails
 //! DELETE /policies/7                          the destroy fails, or the policy is gone and the rule's next plan works
+//! GET    /policies/7/rules/3                  404, so the delete cascades, which `fix/trials/cascades` writes down
 //! ```
 
 use super::Lifecycle;
@@ -115,7 +116,14 @@ impl Lifecycle<'_> {
                         "that object is still on the server, and no longer in the state",
                     )),
                 ),
-                Destroyed::Yes => (Step::Disappears, self.plan_without_parent(state).await),
+                Destroyed::Yes => {
+                    let result = self.plan_without_parent(state).await;
+                    if !goes_first && matches!(self.look().await, Lookup::Missing) {
+                        let cascade = (parent.type_name.clone(), parent.argument.clone());
+                        self.outcome.cascades.insert(cascade);
+                    }
+                    (Step::Disappears, result)
+                }
             };
             if let Err(failure) = result {
                 self.blame_destroy(step, &parent, failure);

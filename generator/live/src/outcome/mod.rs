@@ -177,6 +177,8 @@ pub struct Outcome {
     pub is_absence_guessed: bool,
     /// They do not count in trials, because no line of this resource ends them.
     pub conflicts: Vec<Conflict>,
+    /// The parents whose destroy has taken the object: each type name, and the argument that refers to it.
+    pub cascades: BTreeSet<(String, String)>,
     /// Every write that has failed, also those whose arguments were then tried in smaller groups.
     pub failed_groups: Vec<FailedGroup>,
     /// The failures that need several arguments, or a parent with its child. The short lifecycle of a trial cannot repeat

@@ -15,6 +15,7 @@
 //! | [`states`] | The names and values of a status |
 //! | [`tasks`] | The target and the outcomes of a task |
 //! | [`deletion`] | Soft deletion, and the states around a delete |
+//! | [`cascades`] | The other objects that a delete takes |
 //! | [`operations`] | What an operation does, and to which object |
 //! | [`writes`] | Whether a write creates, and who chooses the key |
 //! | [`upserts`] | Creates of an object that exists |
@@ -28,6 +29,7 @@
 //! The lists that only findings use are in `findings/checks/words.rs` of `gen-review`.
 //! Those that the runtime shares are in `tfsdk_conventions`.
 
+pub mod cascades;
 pub mod credentials;
 pub mod deletion;
 pub mod envelopes;

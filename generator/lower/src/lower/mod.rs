@@ -31,12 +31,14 @@
 //! | How is a singular or plural data source built? | `data_source` |
 //! | How is an action or an ephemeral resource built? | `invocation` |
 //! | What does the lock keep where inference now differs? | `locked` |
+//! | To which types does a delete cascade? | `cascades` |
 //! | What do only the registry pages need? | `pages` |
 //! | How do these make up the provider? | `assembly` |
 
 mod assembly;
 pub(crate) mod attribute;
 mod body;
+pub(crate) mod cascades;
 mod context;
 mod data_source;
 mod decided;
@@ -227,6 +229,8 @@ fn run_passes(
     without_delete.report(&provider, sink);
     optional_scopes::add_import_formats(&mut provider, locked_model);
     pages::add(api, kept, &mut provider);
+    let updates = previous.map_or(&[][..], |previous| previous.updates);
+    cascades::add(api, mapping, (locked_model, updates), &mut provider, sink);
     provider.skipped.sort();
     provider.skipped.dedup();
     report(api, mapping, &rules, &provider, sink);

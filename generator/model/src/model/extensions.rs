@@ -43,6 +43,9 @@ pub struct Extensions {
     /// The resource types whose attribute at this dotted address takes the entries of the provider's `default_NAME`.
     #[serde(skip_serializing_if = "BTreeMap::is_empty")]
     pub default_values: BTreeMap<String, Vec<String>>,
+    /// The children that each resource type's delete takes. See [`Provider::cascades`](super::Provider::cascades).
+    #[serde(skip_serializing_if = "BTreeMap::is_empty")]
+    pub cascades: BTreeMap<String, super::Cascades>,
     #[serde(skip_serializing_if = "Option::is_none")]
     pub beside: Option<super::Beside>,
     /// `All` if the provider has a hook that converts values. Only a stored model has another value.

@@ -224,6 +224,7 @@ impl Fact {
 pub struct Topic(&'static str);
 
 impl Topic {
+    pub const CASCADE: Self = Self("cascade");
     pub const CREATE: Self = Self("create");
     pub const READ: Self = Self("read");
     pub const UPDATE: Self = Self("update");

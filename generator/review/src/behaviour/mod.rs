@@ -165,6 +165,9 @@ impl<'a> Behaviour<'a> {
         settings["guesses"] = json!(recorded::unusual_guesses(&managed.resource.attributes, ""));
         let defaulted = self.model.extensions.defaulted(managed.type_name);
         settings["default_values"] = defaulted.collect();
+        if let Some(cascades) = self.stated_cascades(managed.type_name) {
+            settings["cascades"] = cascades;
+        }
         if let Some(own) = self.model.extensions.safeguards.get(managed.name()) {
             settings["safeguards"] = json!(own);
         }
@@ -214,6 +217,19 @@ impl<'a> Behaviour<'a> {
         parts
     }
 
+    /// What the mapping says about cascades. An inferred one only adds a check, and comes with an upgrade of `gen`, which
+    /// must not make a record stale.
+    fn stated_cascades(&self, type_name: &str) -> Option<Json> {
+        let mut cascades = self.model.extensions.cascades.get(type_name)?.clone();
+        cascades.children.retain(|child| child.stated);
+        for child in &mut cascades.children {
+            child.resource = self.mask_type_prefix(&child.resource);
+        }
+        let declined = cascades.declined.iter();
+        cascades.declined = declined.map(|name| self.mask_type_prefix(name)).collect();
+        (!cascades.children.is_empty() || !cascades.declined.is_empty()).then(|| json!(cascades))
+    }
+
     fn mask_type_prefix(&self, type_name: &str) -> String {
         canonical::mask_prefix(type_name, &format!("{}_", self.model.name))
     }
@@ -228,6 +244,7 @@ fn provider_block(model: &Provider) -> Provider {
     block.ephemeral.clear();
     block.objects.clear();
     block.extensions.safeguards.clear();
+    block.extensions.cascades.clear();
     if let Some(connection) = &mut block.connection {
         canonical::omit_default_limits(connection);
     }

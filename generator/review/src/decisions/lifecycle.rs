@@ -153,6 +153,7 @@ fn destroy(managed: Managed<'_>) -> Decided<'_> {
             decided.row.add_details(managed.read_before_destroy());
             decided.row.add_details(missing_key(resource, call));
             decided.row.add_details(protection(resource));
+            decided.row.add_details(cascade(managed));
             return decided;
         }
         (OnDestroy::Error | OnDestroy::Delete, _) => {
@@ -223,6 +224,15 @@ fn missing_key(resource: &Resource, call: &Operation) -> Option<String> {
             words(keys)
         )
     })
+}
+
+fn cascade(managed: Managed<'_>) -> Option<String> {
+    let cascades = managed.model.cascades(managed.type_name)?;
+    Some(format!(
+        "first lists its {}, and stops if there are any, unless {} is true",
+        words(cascades.types()),
+        cascades.forced_by
+    ))
 }
 
 fn protection(resource: &Resource) -> Option<String> {

@@ -19,6 +19,7 @@
 //! | What does a request contain? | `operation`; `argument` for query parameters, headers and cookies; `content` for bodies other than JSON |
 //! | What does an update send? | `update` for removed values and masks; `precondition` for optimistic locking |
 //! | How is an object found? | `identity` after a create; `search` by another argument than its ID; `paging` in a list |
+//! | Which other objects does a delete take? | `cascade` |
 //! | When is an object ready, or gone? | `wait`, `gone` |
 //! | Where can hand-written functions run? | `hooks`; `hook_argument` for their provider arguments |
 
@@ -31,7 +32,7 @@
 // | What is an attribute? | `attribute`, `kind`, `flags`, `literal`, `validator`, `form`, `compared`, `canonical`, `change`; `wire` for its property |
 // | How does Terraform see a resource and its old states? | `layout`, `migration` |
 // | What is a request? | `operation`, `argument`, `content`, `paging`; `gone` for the responses that mean a missing object |
-// | Which requests make up a lifecycle? | `binding`, `identity`, `update`, `precondition`, `then`, `switch`, `wait`, `element` |
+// | Which requests make up a lifecycle? | `binding`, `identity`, `update`, `precondition`, `then`, `switch`, `wait`, `element`, `cascade` |
 // | Where does hand-written code run? | `hooks`, `hook_argument` |
 
 mod action;
@@ -40,6 +41,7 @@ mod attribute;
 mod authentication;
 mod binding;
 mod canonical;
+mod cascade;
 mod change;
 mod compared;
 mod connection;
@@ -87,6 +89,7 @@ pub use authentication::digest;
 pub use authentication::{Authentication, Placement, Signing, api_key, basic, bearer};
 pub use binding::{Binding, OnDestroy};
 pub use canonical::{CanonicalForms, canonical_forms};
+pub use cascade::{Cascade, cascade};
 pub use change::Change;
 pub use connection::{Connection, connection};
 pub use constraint::{Constraint, constraint};

@@ -1,6 +1,6 @@
 //! The declaration of a managed resource type.
 
-use super::{Attribute, Binding, Hooks, Layout, Migration, Safeguard};
+use super::{Attribute, Binding, Cascade, Hooks, Layout, Migration, Safeguard};
 
 /// A managed resource type.
 ///
@@ -45,6 +45,10 @@ pub struct Resource {
     pub default_values: &'static [&'static str],
     /// Its safeguards, if they are not the provider's.
     pub safeguards: Option<&'static [Safeguard]>,
+    /// The children that the API deletes with an object.
+    pub cascades: &'static [Cascade],
+    /// The argument that allows that; empty if there are no such children.
+    pub forced_by: &'static str,
 }
 
 impl Resource {
@@ -67,6 +71,8 @@ impl Resource {
             layout: None,
             default_values: &[],
             safeguards: None,
+            cascades: &[],
+            forced_by: "",
         }
     }
 
@@ -105,6 +111,14 @@ impl Resource {
     /// Gives it these safeguards in place of the provider's.
     pub const fn safeguards(mut self, safeguards: &'static [Safeguard]) -> Self {
         self.safeguards = Some(safeguards);
+        self
+    }
+
+    /// Stops a delete while the object has such children, unless the argument `forced_by` is true. That argument is
+    /// added to the schema if the attributes lack it.
+    pub const fn cascades(mut self, forced_by: &'static str, children: &'static [Cascade]) -> Self {
+        self.forced_by = forced_by;
+        self.cascades = children;
         self
     }
 

@@ -18,4 +18,6 @@ pub enum Stop {
     UnconfirmedElement,
     /// No request can carry the change of a value that no read shows.
     Unsendable,
+    /// It is a delete that may cascade to objects that Terraform does not manage.
+    Cascade,
 }

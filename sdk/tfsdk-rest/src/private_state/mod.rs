@@ -37,6 +37,8 @@ pub(crate) struct Record {
     pub has_lasting_envelope: bool,
     /// The object was imported, so the state may lack its secrets. Set by the first update; `memory` has it until then.
     pub imported: bool,
+    /// The type and id of each child that the server has created together with the object.
+    pub initial_children: BTreeSet<String>,
     /// The delete was accepted, but a request after it has failed, so the object stays in the state.
     pub is_half_deleted: bool,
     /// The create has failed after its run had ended, so plans replace the object.
@@ -91,6 +93,7 @@ impl Record {
             configured: json("configured"),
             create_only: strings("create_only"),
             kept_if_omitted: strings("kept_if_omitted"),
+            initial_children: strings("initial_children"),
             left_out: strings("left_out"),
             read_as_sent: strings("read_as_sent"),
             unconfirmed: strings("unconfirmed"),
@@ -150,6 +153,11 @@ impl Record {
                 "kept_if_omitted",
                 &self.kept_if_omitted,
                 &loaded.kept_if_omitted,
+            ),
+            (
+                "initial_children",
+                &self.initial_children,
+                &loaded.initial_children,
             ),
             ("left_out", &self.left_out, &loaded.left_out),
             ("read_as_sent", &self.read_as_sent, &loaded.read_as_sent),

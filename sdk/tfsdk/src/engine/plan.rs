@@ -56,7 +56,7 @@ pub(crate) async fn plan(target: Target<'_>, request: PlanRequest) -> PlanRespon
 
     // The object changes if it does with all computed values left as they were.
     let unmarked = propose(members, &wanted, &prior, Marking::KeepPrior);
-    let changes = unmarked != prior || has_unknown_elements;
+    let changes = changes_object(&target.schema.block, &prior, &unmarked) || has_unknown_elements;
     let marked = propose(members, &wanted, &prior, Marking::ByRule);
     let planned = if changes { &marked } else { &unmarked };
 
@@ -116,6 +116,20 @@ pub(crate) async fn plan(target: Target<'_>, request: PlanRequest) -> PlanRespon
     result.diagnostics.extend(faults);
     result.requires_replace = addressable(result.requires_replace, &prior, &result.planned);
     result
+}
+
+/// Whether `planned` differs from `prior` in more than the arguments that only the state has.
+fn changes_object(block: &crate::schema::Block, prior: &Value, planned: &Value) -> bool {
+    let (Value::Object(before), Value::Object(after)) = (prior, planned) else {
+        return planned != prior;
+    };
+    let is_only_in_state = |name: &str| {
+        let attribute = block.attributes.get(name);
+        attribute.is_some_and(|attribute| attribute.is_only_in_state())
+    };
+    before.len() != after.len()
+        || (after.iter())
+            .any(|(name, value)| before.get(name) != Some(value) && !is_only_in_state(name))
 }
 
 async fn plan_destroy(

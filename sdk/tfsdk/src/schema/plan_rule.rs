@@ -28,6 +28,7 @@ pub(crate) struct RareRules {
     pub(crate) keyed_by: Vec<Text>,
     pub(crate) known_prefix: Text,
     pub(crate) keeps_empty: bool,
+    pub(crate) is_only_in_state: bool,
 }
 
 /// A planned change of one attribute, for conditions.

@@ -106,6 +106,18 @@ impl Attribute {
         self.rare.as_ref().is_some_and(|rare| rare.keeps_empty)
     }
 
+    /// A change of this top-level argument alone makes no computed value unknown, because it changes only the state.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn only_in_state(mut self) -> Self {
+        self.rare_mut().is_only_in_state = true;
+        self
+    }
+
+    pub(crate) fn is_only_in_state(&self) -> bool {
+        self.rare.as_ref().is_some_and(|rare| rare.is_only_in_state)
+    }
+
     fn rare_mut(&mut self) -> &mut RareRules {
         self.rare.get_or_insert_default()
     }

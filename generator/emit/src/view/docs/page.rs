@@ -48,6 +48,7 @@ pub fn resource(docs: &Documentation<'_>, type_name: &str, file: &str) -> PageVi
     let (provider, resource) = (docs.provider, &docs.provider.resources[type_name]);
     let mut all = timeouts::resource_attributes(resource);
     super::canonical_forms::describe(&mut all);
+    all.extend(super::destroy_note::force_argument(provider, type_name));
     let rules = super::constraints::describe(resource, &mut all);
     for name in provider.extensions.defaulted(type_name) {
         let with_defaults = all_entries(resource, name);
@@ -82,6 +83,9 @@ pub fn resource(docs: &Documentation<'_>, type_name: &str, file: &str) -> PageVi
     let on_destroy = super::destroy_note::note(resource);
     page.descriptions
         .extend((!on_destroy.is_empty()).then(|| on_destroy.trim().to_owned()));
+    let cascades = provider.cascades(type_name);
+    page.descriptions
+        .extend(cascades.map(super::destroy_note::cascade_note));
     page.descriptions
         .extend(wait_note::resource(&resource.waiting));
     page.set_example(docs.usage.resource(type_name));

@@ -2,7 +2,7 @@
 
 use super::attribute::literal;
 use super::expression::{Expression, atom, call, reference, slice, string, tuple};
-use crate::model::{Gone, OnDestroy, Resource};
+use crate::model::{Cascades, Gone, OnDestroy, Resource};
 
 /// Appends the settings that differ from simply calling the delete operation.
 pub fn binding(chain: Expression, resource: &Resource) -> Expression {
@@ -25,6 +25,26 @@ pub fn binding(chain: Expression, resource: &Resource) -> Expression {
         chain = chain.method("soft_delete", [soft_delete(sign)]);
     }
     chain
+}
+
+/// Appends to a `Resource` the children that its delete takes.
+pub fn with_cascades(chain: Expression, cascades: &Cascades) -> Expression {
+    let pair = |own: &str, of_parent: &str| tuple([string(own), string(of_parent)]);
+    let children = cascades.children.iter().map(|child| {
+        let link = pair(&child.attribute, &child.parent_attribute);
+        let scope = child
+            .scope
+            .iter()
+            .map(|(own, of_parent)| pair(own, of_parent));
+        call(
+            "cascade",
+            [string(&child.resource), link, slice(scope.collect())],
+        )
+    });
+    chain.method(
+        "cascades",
+        [string(&cascades.forced_by), slice(children.collect())],
+    )
 }
 
 /// The responses that mean that an object does not exist.

@@ -70,6 +70,9 @@ fn declaration(
     if let Some(own) = provider.own_safeguards(type_name) {
         chain = chain.method("safeguards", [super::settings::safeguards(&own)]);
     }
+    if let Some(cascades) = provider.cascades(type_name) {
+        chain = super::destroy::with_cascades(chain, cascades);
+    }
     described(chain, &resource.deprecated, &resource.description)
 }
 

@@ -137,6 +137,10 @@ resources:
   offer:
     element: {of: "GET /boards/{id}", write: "PUT /boards/{id}", at: offers, key: name}
 ---
+# The API deletes a shop's widgets with it, so a destroy stops while it has any. Its offers stay.
+resources:
+  shop: {on_destroy: {cascades_to: widget, no_cascade_to: offer}}
+---
 # Destroying resets the settings, and is refused until `deletion_protection` is false.
 resources:
   settings: {on_destroy: {reset: {public: false}}, protect: true}

@@ -22,7 +22,7 @@ blocks! {
         Then = "then" [Appended, Group, OverrulesLock, OfWrites]: List(&Either(&[Text, Object(&THEN)])) => "Requests that the provider sends in addition to the main create, update or delete request, in the order listed.";
         Members = "members" [Group, OverrulesLock, OfWrites]: Map(&Object(&MEMBERS)) => "Collection attributes, such as `editors`, whose elements the API adds, changes and removes with one request each. Each key is an attribute's name.";
         DataSources = "data_sources" [OverrulesLock]: Either(&[Value::False, Words(&["auto"]), Object(&LOOKUPS)]) => "Settings for the resource's two data sources, which read one object and list all objects. With `false`, `gen` generates neither.";
-        OnDestroy = "on_destroy": Either(&[Words(&["delete", "forget", "error"]), Object(&RESET)]) => "What destroying the resource does. `delete`, the default, deletes the object. `forget` only removes it from the state, and `error` refuses the destroy. `{reset: {public: false}}` updates the object to the given values.";
+        OnDestroy = "on_destroy": Either(&[Words(&["delete", "forget", "error"]), Object(&DESTROY)]) => "What destroying the resource does. `delete`, the default, deletes the object. `forget` only removes it from the state, and `error` refuses the destroy. `{reset: {public: false}}` updates the object to the given values. `{cascades_to: frame}` says that the API deletes the object's frames with it, so that a destroy stops while there are any.";
         Protect = "protect": Flag => "Adds the argument `deletion_protection`. Users must set it to `false` and apply before they can destroy or replace the object.";
         Gone = "gone" [Appended]: STATUSES => "Responses to read, update and delete that mean the object does not exist.";
         SoftDelete = "soft_delete" [OverrulesLock]: Either(&[Text, Object(&SOFT_DELETE)]) => "For an API that still returns objects after their deletion: the attribute that marks a deleted object, such as `deleted_at`. `none` stops `gen` from inferring such an attribute.";
@@ -54,8 +54,10 @@ blocks! {
         Derived = "derived": Map(&Text) => "Adds computed string attributes that are built from other attributes, as in `{id: \"{shop}/{name}\"}`. If you have renamed an attribute, use its new name in the braces.";
         TakesOver = "takes_over" [Unchecked]: Words(&["sdkv2", "framework"]) => "Makes the resource accept state written by an earlier provider that was built with Terraform's Plugin SDK v2 (`sdkv2`) or Plugin Framework (`framework`). Do not remove this key after you have released a provider with it.";
     }
-    RESET as ResetKey ["reset"]: "Makes a destroy update the object instead of deleting it, as in `on_destroy: {reset: {public: false}}`." {
+    DESTROY as DestroyKey: "Says which other objects a delete takes, as in `on_destroy: {cascades_to: frame}`, or makes a destroy update the object instead of deleting it, as in `on_destroy: {reset: {public: false}}`." {
         Reset = "reset": Map(&Any) => "The attribute values that the provider sends when users destroy the resource.";
+        CascadesTo = "cascades_to" [Appended]: Either(&[Text, TEXTS]) => "The resources whose objects the API deletes together with this one, in addition to those that the OpenAPI document names. The provider lists them before a delete, and stops if it finds any, unless users have set the added argument `force_destroy`. `frame.box` also names the argument by which a frame refers to this object.";
+        NoCascadeTo = "no_cascade_to" [Appended]: Either(&[Text, TEXTS]) => "The resources for which the provider does not look before a delete, although the OpenAPI document says that the delete takes them.";
     }
     SOFT_DELETE as SoftDeleteKey ["field"]: "How a deleted object is marked." {
         Field = "field": Text => "The attribute or response property path that marks the object as deleted, such as `state`. You may name an attribute that you have left out with `ignore`.";

@@ -17,10 +17,12 @@ enum Condition {
     Listed(&'static str),
     Object,
     Null,
+    /// An object with this key.
+    Having(&'static str),
     /// `reference`, with or without a key.
     Reference,
 }
-use Condition::{Anything, Listed, NotTrue, Null, Object, One, Reference, True};
+use Condition::{Anything, Having, Listed, NotTrue, Null, Object, One, Reference, True};
 
 /// Keys that exclude each other, and why. The error names the first two.
 type Rule = (&'static [(&'static str, Condition)], &'static str);
@@ -163,7 +165,7 @@ const RESOURCE: &[Rule] = &[
         "the delete operation would never be called",
     ),
     (
-        &[("delete", Anything), ("on_destroy", Object)],
+        &[("delete", Anything), ("on_destroy", Having("reset"))],
         "an object that is reset is not deleted, so the operation would never be called",
     ),
     (
@@ -318,6 +320,7 @@ fn holds(value: Option<&Tree>, condition: Condition) -> bool {
             let mut elements = value.elements().iter();
             elements.any(|element| element.as_str() == Some(text))
         }
+        (Some(value), Having(key)) => value.get(key).is_some(),
         (Some(value), Null) => *value == Tree::Null,
         (Some(value), Reference) => value.as_str().and_then(reference_key).is_some(),
         (Some(value), Object) => matches!(value, Tree::Object(_)),

@@ -6,9 +6,25 @@ use crate::model::{Gone, OnDestroy, SoftDelete};
 use crate::source::{Position, Tree};
 use std::collections::BTreeMap;
 
+/// The names of other resources under `on_destroy`.
+#[derive(Clone, Debug, Default)]
+pub struct CascadesMapping {
+    /// `cascades_to`. A name may end in `.ARGUMENT`.
+    pub stated: Vec<Placed<String>>,
+    /// `no_cascade_to`.
+    pub declined: Vec<Placed<String>>,
+}
+
 impl Reader<'_> {
-    pub(crate) fn on_destroy(&mut self, tree: &Tree, at: &Position) -> Option<OnDestroy> {
-        const WANTED: &str = "`delete`, `forget`, `error` or `{reset: {ATTRIBUTE: VALUE}}`";
+    /// The policy, if `tree` has one. What it says of cascades goes into `cascades`.
+    pub(crate) fn on_destroy(
+        &mut self,
+        tree: &Tree,
+        at: &Position,
+        cascades: &mut CascadesMapping,
+    ) -> Option<OnDestroy> {
+        use keys::DestroyKey as Key;
+        const WANTED: &str = "`delete`, `forget`, `error`, `{cascades_to: RESOURCE}` or `{reset: {ATTRIBUTE: VALUE}}`";
         match tree.as_str() {
             Some("delete") => return Some(OnDestroy::Delete),
             Some("forget") => return Some(OnDestroy::Forget),
@@ -19,19 +35,35 @@ impl Reader<'_> {
             }
             None => {}
         }
-        if !matches!(tree, Tree::Object(_)) {
+        if tree.members().is_empty() {
             self.reject(at, tree, WANTED);
             return None;
         }
         let mut values = BTreeMap::new();
-        for (keys::ResetKey::Reset, value, place) in self.members(tree, at) {
-            if value.members().is_empty() {
-                self.reject(&place, value, "a map from attributes to values");
+        for (key, value, place) in self.members::<Key>(tree, at) {
+            match key {
+                Key::Reset => {
+                    if value.members().is_empty() {
+                        self.reject(&place, value, "a map from attributes to values");
+                    }
+                    let members = value.members().iter();
+                    values.extend(members.map(|(name, value)| (name.to_string(), literal(value))));
+                }
+                Key::CascadesTo => cascades.stated = self.resource_names(value, &place),
+                Key::NoCascadeTo => cascades.declined = self.resource_names(value, &place),
             }
-            let members = value.members().iter();
-            values.extend(members.map(|(name, value)| (name.to_string(), literal(value))));
         }
         (!values.is_empty()).then_some(OnDestroy::Reset(values))
+    }
+
+    fn resource_names(&mut self, tree: &Tree, at: &Position) -> Vec<Placed<String>> {
+        match tree.as_str() {
+            Some(name) => vec![Placed {
+                value: name.to_owned(),
+                position: at.clone(),
+            }],
+            None => self.strings(tree, at, "the name of a resource"),
+        }
     }
 
     pub(crate) fn gone(&mut self, tree: &Tree, at: &Position) -> Vec<Gone> {

@@ -62,8 +62,9 @@ impl ResourceTest<'_, '_> {
         let fixes = [self.fixes_to_write(), self.shown_lines()].concat();
         self.context
             .add_to_log(self.type_name, || Observed::written(&fixes));
-        let optional_lines = self.optional_lines();
+        let mut optional_lines = self.optional_lines();
         self.fixer.borrow_mut().accept(self.type_name, &fixes);
+        optional_lines.extend(self.accept_cascades());
 
         let mut outcome = self.best.outcome.clone();
         let mut remedies = self.remedies(&with_all_lines, &mut outcome);

@@ -22,6 +22,7 @@
 //! | How many requests may trials take? | `budget` |
 //! | Was a failure due to a test that ran at the same time? | `concurrency` |
 //! | Do two types own one value? | `conflicts` |
+//! | Does the delete of a parent take the object? | `cascades` |
 //! | Which lines are written? | `conclusion` |
 //! | What does the report say of the others? | `remedies`, `missed_proofs`, `unwritten`, `optional_lines`, `describe` |
 //! | Which checks does the user accept or skip, or declare in the mapping? | `overrides` |
@@ -37,6 +38,7 @@ mod batch;
 mod blame;
 mod budget;
 mod candidates;
+mod cascades;
 mod conclusion;
 mod concurrency;
 mod conflicts;
@@ -98,6 +100,8 @@ struct ResourceTest<'a, 'f> {
     /// The arguments that a lifecycle has stored by an update.
     updated: RefCell<BTreeSet<String>>,
     conflicts: RefCell<Vec<Conflict>>,
+    /// The `Outcome::cascades` of all lifecycles.
+    cascades: RefCell<BTreeSet<(String, String)>>,
     /// The latest test plan, with the model that it is for.
     test_plan: RefCell<Option<(Rc<Analysis>, Option<TestPlan>)>>,
     /// The trial with only the user's mapping and observed lines. `None` until it has run, which it never does if a
@@ -163,6 +167,7 @@ pub async fn run(
         screening: None,
         updated: RefCell::default(),
         conflicts: RefCell::default(),
+        cascades: RefCell::default(),
         test_plan: RefCell::default(),
         baseline: None,
         without_derived: WithoutDerived::Unknown,

@@ -144,6 +144,7 @@ impl ResourceTest<'_, '_> {
         let mut outcome = Box::pin(run).await?;
         self.check_smallest_create(analysis, &adjustments_before, &mut outcome);
         self.conflicts.borrow_mut().append(&mut outcome.conflicts);
+        self.cascades.borrow_mut().append(&mut outcome.cascades);
         let updated = outcome
             .cells
             .keys()

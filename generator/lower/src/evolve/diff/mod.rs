@@ -5,7 +5,7 @@
 //! | --- | --- |
 //! | What has changed in the provider block? | `block`, `credentials`, `beside` |
 //! | What has changed in a type's schema? | `resource`, `attribute`, `validation`, `additions` |
-//! | What has changed in its requests? | `request`, `unsent`, `safeguards` |
+//! | What has changed in its requests? | `request`, `unsent`, `safeguards`, `cascades` |
 //! | How is every other difference found and spelled? | `structure`, `keys` |
 //! | What may it cost to follow the advice? | `consequences` |
 
@@ -13,6 +13,7 @@ mod additions;
 mod attribute;
 mod beside;
 mod block;
+mod cascades;
 mod consequences;
 mod credentials;
 mod keys;
@@ -102,6 +103,7 @@ pub fn diff(old: &Provider, new: &Provider) -> Vec<Change> {
     request::provider(old, new, &mut log);
     safeguards::compare(old, new, &mut log);
     log.types("resource", pairs::resources(old, new), resource::compare);
+    cascades::compare(old, new, &mut log);
     let sources = pairs::types(&old.data_sources, &new.data_sources);
     log.types(
         "data source",

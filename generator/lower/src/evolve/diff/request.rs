@@ -39,6 +39,7 @@ pub(super) fn provider(old: &Provider, new: &Provider, log: &mut ChangeLog) {
         extensions.behaves_as = None;
         extensions.kept_settings.clear();
         extensions.safeguards.clear();
+        extensions.cascades.clear();
         extensions
     });
     found.extend(structure::compare("extensions", [&old, &new], &log.renames));

@@ -24,6 +24,10 @@ pub fn was_used(pointer: &Pointer, entry: &ResourceMapping, resource: &model::Re
     let steps = Vec::from_iter(pointer.segments());
     match &steps[..] {
         [key] if key == ResourceKey::Refresh.name() => resource.refreshes_from_list,
+        // `cascades` checks these lines when all types are lowered.
+        [key] if key == ResourceKey::OnDestroy.name() => {
+            !entry.cascades.stated.is_empty() || !entry.cascades.declined.is_empty()
+        }
         [group, address, key] if group == ResourceKey::Attributes.name() => {
             let attribute = resource
                 .attributes

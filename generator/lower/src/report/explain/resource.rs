@@ -34,6 +34,7 @@ const TOPICS: &[Topic] = &[
     Topic { rules: &["identity"], role: "read", keys: &["id", "find"], change: &["id: ATTRIBUTE"] },
     Topic { rules: &["gone"], role: "delete", keys: &["wait"], change: &["wait: none", "soft_delete: ATTRIBUTE"] },
     Topic { rules: &["wait"], role: "create", keys: &["wait"], change: &["wait: none", "wait: {field: ATTRIBUTE, done: [VALUE]}"] },
+    Topic { rules: &["cascade"], role: "delete", keys: &["on_destroy"], change: &["on_destroy: {no_cascade_to: RESOURCE}"] },
     Topic { rules: &["destroy"], role: "delete", keys: &["on_destroy"], change: &["on_destroy: error", "delete: OPERATION"] },
     Topic { rules: &["create"], role: "create", keys: &["create"], change: &["create: OPERATION"] },
     Topic { rules: &["read"], role: "read", keys: &["read"], change: &["read: OPERATION", "read: {list: OPERATION}"] },

@@ -147,7 +147,13 @@ pub(super) async fn create_object(
     if let Some(mut state) = response.state().cloned().filter(|state| !state.is_null()) {
         singleton::forget_unread_settings(write, &mut state);
         write::check::note_created(resource, &state);
-        response.created(state);
+        response.created(state.clone());
+        Box::pin(super::delete::note_initial_children(
+            resource,
+            request.context,
+            &state,
+        ))
+        .await;
     }
     result
 }

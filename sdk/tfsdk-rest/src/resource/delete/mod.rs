@@ -2,7 +2,7 @@
 //!
 //! | `on_destroy` | Effect | Module |
 //! | --- | --- | --- |
-//! | `Delete` | `DELETE /drinks/7`, and a wait until the object is gone | `send` |
+//! | `Delete` | `DELETE /drinks/7`, and a wait until the object is gone | `send`; before it `cascade`, which looks for `children` |
 //! | `Reset` | An update to fixed values, such as `PATCH /settings {"theme": "default"}` | `reset`, `reset_check` |
 //! | `Forget` | No request. The object only leaves the state | here |
 //! | `Error` | The plan fails | here |
@@ -10,10 +10,13 @@
 //! Under `create_before_destroy`, the new instance (the *successor*) may have taken over the same object. Then only the
 //! elements of shared collections that it does not want are removed (see `identity::instances`).
 
+mod cascade;
+mod children;
 mod reset;
 mod reset_check;
 mod send;
 
+pub(super) use cascade::note_initial_children;
 pub(super) use reset::with_values;
 
 use super::RestResource;

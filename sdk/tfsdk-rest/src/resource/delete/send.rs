@@ -1,6 +1,7 @@
 //! Deletes an object, and makes sure that it is gone before it leaves the state.
 //!
 //! ```text
+//! GET /drinks/7/notes             the children that the delete would take
 //! POST /drinks/7/disable          requests that the mapping puts before the delete
 //! DELETE /drinks/7 -> 409         an operation is in progress: wait for it, and send again
 //! DELETE /drinks/7 -> 202         run the declared waits
@@ -8,6 +9,7 @@
 //! GET /drinks/7    -> 404         only if no wait has shown that the object is gone
 //! ```
 
+use super::cascade;
 use crate::declaration::{Operation, Step};
 use crate::exchange::{Exchange, Refusal, Reply};
 use crate::failure::Failure;
@@ -62,6 +64,7 @@ pub(super) async fn delete(
         }
         Remaining::Nothing => return Ok(()),
     };
+    Box::pin(cascade::check(resource, &exchange, prior)).await?;
     etag::renew_etag(resource, &exchange, &known, content).await?;
 
     // A request before the delete may change a value such as `enabled`, and the delete is built from the state after

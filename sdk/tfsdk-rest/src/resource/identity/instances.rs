@@ -48,7 +48,17 @@ pub(crate) fn note_created(resource: &RestResource, client: &Client, state: &Val
         .recent
         .add(object_key(declaration, state), state_for_takeover);
     resource.private.get().unread_since = Some(time);
+    let deletions = client.deletions.of(declaration.type_name);
+    deletions.remove_object(&object_key(declaration, state));
     anonymous::remember(resource);
+}
+
+/// Records that this run has destroyed the object, so that a list that still shows it does not stop the delete of its parent.
+pub(crate) fn note_destroyed(resource: &RestResource, prior: &Value) {
+    if let Some(client) = &resource.client {
+        let deletions = client.deletions.of(resource.declaration.type_name);
+        deletions.add_object(object_key(resource.declaration, prior));
+    }
 }
 
 /// Records `object` as soon as its id is known, since creates run in parallel. Returns whether no other instance has it.

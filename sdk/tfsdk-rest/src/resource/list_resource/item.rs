@@ -14,6 +14,7 @@ use crate::exchange::{Exchange, check_types};
 use crate::failure::Failure;
 use crate::resource::identity::evidence::{self, Evidence, Source, WHOLE_BODY};
 use crate::resource::lookup::candidates;
+use crate::resource::wrappers::force_destroy;
 use crate::resource::wrappers::keyed_maps::Maps;
 use crate::resource::wrappers::twins::add_unset_twins;
 use crate::resource::{identity, read};
@@ -88,6 +89,7 @@ impl RestListResource {
             state = split.presented(state, no_previous_state);
         }
         add_unset_twins(self.resource.declaration, &mut state);
+        force_destroy::add_unset(self.resource.declaration, &mut state);
         Maps::of(self.resource.declaration.attributes).only_presented(state)
     }
 }

@@ -62,11 +62,15 @@ impl tfsdk::resource::Resource for RestResource {
 
     async fn delete(&self, request: DeleteRequest<'_>, response: &mut DeleteResponse) {
         *self.private.get() = Record::load(request.private);
-        let known = Known::nothing().prior(request.prior);
+        let prior = request.prior;
+        let known = Known::nothing().prior(prior);
         // A conflict may come from a parallel write of a related object, and the error then says so.
         let writing = siblings::begin_write(self);
         match delete::delete_object(self, request, response).await {
-            Ok(()) => hooks::deleted(self.declaration, known, &mut response.diagnostics),
+            Ok(()) => {
+                identity::instances::note_destroyed(self, prior);
+                hooks::deleted(self.declaration, known, &mut response.diagnostics);
+            }
             Err(failure) => {
                 let failure = siblings::blame_siblings(self.declaration, writing, failure);
                 self.report("delete", failure, &mut response.diagnostics);

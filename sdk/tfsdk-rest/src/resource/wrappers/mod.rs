@@ -14,9 +14,11 @@
 //! | Which entries of a collection come from the provider block, as with `default_labels`? | `default_values` |
 //! | Which lists does Terraform see as maps? | `keyed_maps` |
 //! | Which secrets have a write-only alternative, as `password` has `password_wo`? | `twins` |
+//! | Which argument lets a delete take other objects? | `force_destroy` |
 //! | How does a wrapper pass a write on to the resource inside it? | `forward` |
 
 pub(crate) mod default_values;
+pub(crate) mod force_destroy;
 mod forward;
 pub(crate) mod keyed_maps;
 pub(crate) mod layout;
@@ -48,5 +50,5 @@ pub(crate) fn resource_type(resource: &'static Resource) -> Box<dyn ResourceType
         [] => build(resource),
         _ => Box::new(WithTwinsType::new(resource, build)),
     };
-    Box::new(WithMapsType::new(with_twins, resource))
+    force_destroy::wrap(Box::new(WithMapsType::new(with_twins, resource)), resource)
 }
