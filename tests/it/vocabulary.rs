@@ -24,6 +24,7 @@ const UNUSED: &[(&str, &str)] = &[
         "see `convergence::imports`",
     ),
     ("Attribute::lock_version", "see `convergence::written`"),
+    ("Attribute::starts_null", "see `convergence::new_elements`"),
     ("Attribute::never_read", "see `convergence::written`"),
     ("Element::moved", "see `convergence::written`"),
     ("Attribute::identifies", "see `convergence::addressing`"),

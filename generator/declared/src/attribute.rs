@@ -90,6 +90,9 @@ fn attribute(
     if attribute.handling.lock_version {
         built = built.lock_version();
     }
+    if attribute.handling.starts_null {
+        built = built.starts_null();
+    }
     if attribute.handling.may_default_to_true {
         built = built.may_default_to_true();
     }

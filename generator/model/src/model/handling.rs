@@ -39,6 +39,9 @@ pub struct Handling {
     /// The mapping says that this secret stays when users remove it, as by `default: server`.
     #[serde(skip_serializing_if = "is_false")]
     pub stays_when_removed: bool,
+    /// While this member of an element is not configured, a new element has null for it in the plan and the state.
+    #[serde(skip_serializing_if = "is_false")]
+    pub starts_null: bool,
     #[serde(skip_serializing_if = "is_default")]
     pub strictness: Strictness,
     #[serde(skip_serializing_if = "Option::is_none")]

@@ -62,6 +62,8 @@ pub fn take_of_attribute(attribute: &mut Attribute) -> Recorded {
     (handling.lock_version, handling.may_default_to_true) = (false, false);
     // `recent_fields` has these.
     (handling.never_read, handling.stays_when_removed) = (false, false);
+    // Only a provider without a lock gets it, and no request changes.
+    handling.starts_null = false;
     let flags = [
         ("identity.key", take(&mut handling.identifies)),
         ("returned.maybe", take(&mut handling.maybe_returned)),

@@ -21,6 +21,7 @@ const MAY_DEFAULT_TO_TRUE: u16 = 2048;
 const NEVER_READ: u16 = 4096;
 /// Whether users have chosen its write-only twin somewhere in this object. See `value::withheld`.
 const HAS_TWIN: u16 = 8192;
+const STARTS_NULL: u16 = 16384;
 
 impl Attribute {
     /// States that a computed string stays when the object is renamed. Otherwise one that resembles the old name is
@@ -102,6 +103,17 @@ impl Attribute {
     pub const fn never_read(mut self) -> Self {
         self.flags |= NEVER_READ;
         self
+    }
+
+    /// For an optional and computed member of an element: while it is not configured, a new element has null for it in
+    /// the plan and the state, whatever the server fills in.
+    pub const fn starts_null(mut self) -> Self {
+        self.flags |= STARTS_NULL;
+        self
+    }
+
+    pub(crate) fn is_null_at_first(&self) -> bool {
+        self.flags & STARTS_NULL != 0
     }
 
     pub(crate) fn is_cleared_when_removed(&self) -> bool {

@@ -116,6 +116,7 @@ pub(super) fn handling() -> Handling {
         lock_version: true,
         may_default_to_true: true,
         never_read: true,
+        starts_null: true,
         strictness: Strictness::Similar,
         kept_by: Some(KeptBy::Omission),
         ..Handling::default()

@@ -155,6 +155,9 @@ fn element(name: &str, attribute: &model::Attribute, object: String) -> Expressi
     if attribute.handling.lock_version {
         chain = chain.method("lock_version", []);
     }
+    if attribute.handling.starts_null {
+        chain = chain.method("starts_null", []);
+    }
     if attribute.handling.may_default_to_true {
         chain = chain.method("may_default_to_true", []);
     }

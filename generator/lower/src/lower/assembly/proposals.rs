@@ -14,7 +14,7 @@ use crate::lower::lint::confidence;
 use crate::lower::locked::{self, Lock};
 use crate::lower::overrides::renaming;
 use crate::lower::resource::{
-    self, guesses, kept_secrets, list_resource, missing_create, refresh, unoffered,
+    self, guesses, kept_secrets, list_resource, missing_create, null_members, refresh, unoffered,
 };
 use crate::lower::selection::{self, extent};
 use crate::mapping::{Extent, Lookups, ResourceMapping};
@@ -161,6 +161,7 @@ fn add_resource(
         &mut resource.attributes,
         locked.attributes_of(&subject.proposal.name),
     );
+    null_members::decide(&mut resource, locked.attributes_of(&subject.proposal.name));
     context.share(&mut resource.attributes);
     tree::record_dropped(provider, &type_name, &resource.reasons);
     list_resource::add(context, subject.proposal, subject.entry, &mut resource);

@@ -11,7 +11,7 @@ use crate::lower::locked::{self, Lock};
 use crate::lower::overrides::{documentation, renaming};
 use crate::lower::reference::lookup::unmatched;
 use crate::lower::resource::{
-    self, guesses, kept_secrets, list_resource, missing_create, refresh, unoffered,
+    self, guesses, kept_secrets, null_members, list_resource, missing_create, refresh, unoffered,
 };
 use crate::lower::union::naming::{self, Naming};
 use crate::mapping::{OperationMapping, ResourceMapping, Variants};
@@ -132,6 +132,7 @@ fn add_variant(
         &mut resource.attributes,
         locked.attributes_of(&subject.proposal.name),
     );
+    null_members::decide(&mut resource, locked.attributes_of(&subject.proposal.name));
     context.share(&mut resource.attributes);
     // Only a constant discriminator can filter the other variants out of the list.
     if resource

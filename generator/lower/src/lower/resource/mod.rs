@@ -1,7 +1,7 @@
 //! Lowers managed resources. [`lower`] chooses one of four forms, rejects a resource that could do harm or has an
 //! undocumented path, and lets `lint` add its doubts.
 //!
-//! After the lock, `assembly` runs `unoffered`, `kept_secrets`, `guesses`, `list_resource` and `refresh` on the result, in this order.
+//! After the lock, `assembly` runs `unoffered`, `kept_secrets`, `guesses`, `null_members`, `list_resource` and `refresh` on the result, in this order.
 //!
 //! | Question | Modules |
 //! | --- | --- |
@@ -15,6 +15,7 @@
 //! | What do writes do with properties that have no attribute, or no change? | `unoffered`, `exact_writes` |
 //! | Which omitted secrets does an update keep? | `kept_secrets` |
 //! | Which names change its requests? | `guesses` |
+//! | Which unconfigured members of its elements do plans leave out? | `null_members` |
 //! | How are all its objects listed, and refreshed from that list? | `list_resource`, `refresh` |
 
 mod association;
@@ -25,6 +26,7 @@ pub mod kept_secrets;
 mod link;
 pub mod list_resource;
 pub mod missing_create;
+pub mod null_members;
 mod phases;
 pub mod refresh;
 mod secrets;

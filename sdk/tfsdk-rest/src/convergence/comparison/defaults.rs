@@ -52,6 +52,10 @@ impl Comparison<'_> {
         if is_variant || parent.config.is_null() {
             return true;
         }
+        // The plan has promised null, so whatever the server has counts as filled in.
+        if node.attribute.is_null_at_first() && node.expected.is_null() && node.prior.is_null() {
+            return false;
+        }
         // A value that the server has filled in is null in the state, and must stay so.
         let is_filled_in =
             || node.prior.is_null() && self.memory.filled(&keys.old, node.kind).is_some();

@@ -11,16 +11,19 @@
 //! | --- | --- |
 //! | What is planned for a removed argument? | `resets` |
 //! | Which computed values become unknown? | `computed`; `identity` for ids and the object's own URL; `dependent_outputs` if the declaration names their arguments |
+//! | Which unconfigured members of a new element are null, also in a create? | `new_elements` |
 //! | What does a repair after the write expect of them? | `repair` |
 
 mod computed;
 mod dependent_outputs;
 mod identity;
+mod new_elements;
 mod repair;
 mod resets;
 
 pub(crate) use computed::{expect_new_element_ids, predict_computed};
 pub(crate) use dependent_outputs::expect_dependent_outputs;
+pub(crate) use new_elements::omit_unconfigured_members;
 pub(crate) use repair::take_server_choices;
 pub(crate) use resets::{is_default, removed_create_only, reset_removed};
 

@@ -9,7 +9,7 @@
 //!
 //! `record` is the object's private state. A *variant* is one alternative of a `oneOf`, which is an attribute of its own.
 
-use crate::convergence::plan::{changes_only_computed, expect_dependent_outputs};
+use crate::convergence::plan::{changes_only_computed, expect_dependent_outputs, omit_unconfigured_members};
 use crate::convergence::{ignored, variants};
 use crate::declaration::Resource;
 use crate::hooks;
@@ -92,6 +92,7 @@ async fn adjust_plan(
     let is_update = !request.prior.is_null() && !response.plan.is_null();
     // The proposed plan may have values of variants that the configuration does not choose, such as their defaults.
     let had_other_variants = variants::drop_other_variants(attributes, config, &mut response.plan);
+    omit_unconfigured_members(attributes, config, request.prior, &mut response.plan);
     if is_update && let Err(failure) = plan::plan_update(resource, record, request, response).await
     {
         failure.report(resource.cannot("plan"), &mut response.diagnostics);
