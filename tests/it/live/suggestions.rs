@@ -1,9 +1,9 @@
 //! What the report asks the user to add, and what it does not.
 
 use super::printed;
-use super::shop::Shop;
+use super::shop::{Call, Shop};
 use super::updates::entry;
-use serde_json::json;
+use serde_json::{Value as Json, json};
 
 fn shop_with(properties: &str) -> Shop {
     let shop = Shop::start(|call| {
@@ -41,14 +41,14 @@ fn stable_is_suggested_for_the_outputs_that_no_update_changed() {
 }
 
 #[test]
-fn fix_writes_stable_only_for_those_outputs() {
+fn fix_writes_stable_for_those_outputs_and_names_the_argument_of_another() {
     let outputs = ["host", "phase", "updated_at", "heading"]
         .map(|name| format!("{name}: {{type: string, readOnly: true}}"));
     let shop = shop_with(&outputs.join("\n        "));
     let report = shop.project.json("shelf --fix", 0);
     assert_eq!(
         entry(&shop, "shelf")["attributes"],
-        json!({"host": {"stable": true}}),
+        json!({"host": {"stable": true}, "heading": {"volatile": {"with": "name"}}}),
         "{report}"
     );
     let report = shop.project.json("shelf --fix", 0);
@@ -56,6 +56,49 @@ fn fix_writes_stable_only_for_those_outputs() {
         [&report["passed"], &report["fixes"]],
         [&json!(1), &json!([])]
     );
+}
+
+#[test]
+fn fix_marks_the_ids_that_the_server_gives_anew_to_elements() {
+    type Renews = fn(&Call) -> bool;
+    let cases: [(Renews, Json); 3] = [
+        (
+            |call: &Call| call.body["slots"].is_array(),
+            json!({"volatile": {"with": "slots"}}),
+        ),
+        (
+            |call: &Call| call.method != "GET",
+            json!({"volatile": true}),
+        ),
+        (|_: &Call| false, Json::Null),
+    ];
+    for (renews, line) in cases {
+        let mut round = 0;
+        let shop = Shop::start(move |call| {
+            let (status, mut shelf) = call.usual();
+            if call.method == "GET" || !shelf["slots"].is_array() {
+                return (status, shelf);
+            }
+            round += u32::from(renews(call));
+            for slot in shelf["slots"].as_array_mut().into_iter().flatten() {
+                let name = slot["name"].to_string();
+                let sum: u32 = name.bytes().map(u32::from).sum();
+                slot["id"] = json!(round * 100_000 + sum);
+            }
+            let path = format!("/shelves/{}", shelf["id"]);
+            call.objects.insert(path, shelf.clone());
+            (status, shelf)
+        });
+        let slots = "slots: {type: array, items: {type: object, required: [name], \
+                     properties: {id: {type: integer, readOnly: true}, name: {type: string}}}}";
+        let document = include_str!("shop.yaml").replace("admin: {type: boolean}", slots);
+        shop.project.write("openapi.yaml", &document);
+        let report = shop.project.json("shelf --fix", 0);
+        let attributes = &entry(&shop, "shelf")["attributes"];
+        assert_eq!(attributes["slots.id"], line, "{report}");
+        let report = shop.project.json("shelf --fix", 0);
+        assert_eq!(report["fixes"], json!([]), "{report}");
+    }
 }
 
 #[test]

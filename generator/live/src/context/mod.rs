@@ -13,6 +13,7 @@ use crate::options::{Effort, Options};
 use crate::outcome::{KeptBy, Recorded, Step};
 use crate::plan::{Adjustments, Changes, Learned, Memo, Planner, TestPlan};
 use crate::server::{Journal, Object, Server, Store};
+use crate::table::outputs::RenewedMembers;
 use gen_lower::report::Analysis;
 use reqwest::Url;
 use serde_json::Value as Json;
@@ -61,6 +62,8 @@ pub struct Context<'a> {
     pub failed_subsets_of: Rc<RefCell<BTreeSet<String>>>,
     /// The secrets of that type which the server has kept in an update without their values.
     pub kept_secrets: Rc<RefCell<BTreeMap<String, KeptBy>>>,
+    /// The lists of that type to which an update has added an element, each with the members that the server then renews.
+    pub renewed_members: Rc<RefCell<BTreeMap<String, RenewedMembers>>>,
     pub ceded_links: Rc<RefCell<CededLinks>>,
     /// The referenced objects that finished tests have left for later ones.
     pub spare: Rc<RefCell<Vec<Kept>>>,
@@ -124,6 +127,7 @@ impl<'a> Context<'a> {
             sink,
             failed_subsets_of: Rc::default(),
             kept_secrets: Rc::default(),
+            renewed_members: Rc::default(),
             ceded_links: Rc::default(),
             url,
             confirmed: Rc::new(confirmed),
@@ -155,6 +159,7 @@ impl<'a> Context<'a> {
             activity: Rc::default(),
             failed_subsets_of: Rc::default(),
             kept_secrets: Rc::default(),
+            renewed_members: Rc::default(),
             kept: Rc::default(),
             ..self.clone()
         }

@@ -43,7 +43,8 @@ impl Lifecycle<'_> {
         if !(self.change_groups([paths].into()).await
             && self.apply_subsets().await
             && self.reorder_lists().await
-            && self.change_groups(names).await)
+            && self.change_groups(names).await
+            && self.find_renewed_members().await)
         {
             return false;
         }

@@ -12,6 +12,7 @@
 //! | Is a change outside Terraform noticed and reverted? | `drift` |
 //! | Does a removed argument get the value of a new object? | `remove`, `removal_result` |
 //! | Does the server keep the order of a list? | `order` |
+//! | Which updates change its outputs, and the ids of its elements? | `outputs` |
 //! | Does it keep a secret that an update omits, or has as a mask? | `secrets` |
 //! | Does a destroy delete the object? | `destroy` |
 //! | Can its parents be updated and destroyed while it exists? | `parents` |
@@ -36,6 +37,7 @@ mod import;
 mod listed_values;
 mod lists;
 mod order;
+mod outputs;
 mod parents;
 mod raw_reads;
 mod removal_result;

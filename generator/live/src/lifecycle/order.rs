@@ -63,7 +63,7 @@ impl Lifecycle<'_> {
     }
 
     /// Two different elements of the argument's test values. `None` if those values have shown the order already.
-    async fn two_elements(&mut self, sample: &Sample) -> Option<[Json; 2]> {
+    pub(super) async fn two_elements(&mut self, sample: &Sample) -> Option<[Json; 2]> {
         let other = match (&sample.other, self.reference(&sample.path)) {
             (Some((other, _)), _) => other.clone(),
             (None, Some(reference)) => self

@@ -6,7 +6,6 @@ use crate::body;
 use crate::fixture::status::Pauses;
 use crate::fixture::{Applied, Instance, Planned};
 use crate::outcome::{Cause, Checked, Failure, OF_REMOVAL, Step};
-use gen_model::model::Presence;
 use serde_json::Value as Json;
 use std::time::Duration;
 use tfsdk_rest::observe::Adaptation;
@@ -83,34 +82,11 @@ impl Lifecycle<'_> {
                 .expect_identified(self.test_plan, &self.subject)
                 .await?;
         }
-        self.note_outputs(&before);
+        self.note_outputs(&plan, &before);
         let warning = self
             .unless_reported(applied.warning)
             .and(self.unless_reported(warning));
         Ok(Applied { warning })
-    }
-
-    /// Notes which computed attributes the update has left as they were in the state `before`. An empty one has had no
-    /// occasion to change, and one with the name of another test object changes with that object.
-    fn note_outputs(&mut self, before: &Json) {
-        let after = self.state();
-        for (name, attribute) in self.test_plan.resource.attributes.iter() {
-            if attribute.presence == Presence::Computed {
-                let value = &before[name];
-                let others = value
-                    .to_string()
-                    .to_lowercase()
-                    .replace(&self.subject.marker, "");
-                let is_unchanged = *value == after[name]
-                    && !body::is_empty(value)
-                    && !others.contains(&self.context.server.token);
-                *self
-                    .outcome
-                    .unchanged_outputs
-                    .entry(name.clone())
-                    .or_insert(true) &= is_unchanged;
-            }
-        }
     }
 
     /// Records the adaptations of the apply that has just succeeded, and has changed the arguments at `paths`.

@@ -113,8 +113,12 @@ impl Outcome {
         outcome.ordered_lists.retain(is_kept);
         outcome.ordered_lists.extend(later.ordered_lists);
         outcome.clearings.extend(later.clearings);
-        for (name, is_unchanged) in later.unchanged_outputs {
-            *outcome.unchanged_outputs.entry(name).or_insert(true) &= is_unchanged;
+        for (name, updates) in later.output_updates {
+            outcome
+                .output_updates
+                .entry(name)
+                .or_default()
+                .extend(updates);
         }
         outcome
     }

@@ -10,6 +10,7 @@ pub use groups::FailedGroup;
 pub use symptoms::Symptom;
 
 use crate::table::Listed;
+use crate::table::outputs::OutputUpdate;
 use serde::Serialize;
 use serde_json::Value as Json;
 use std::collections::{BTreeMap, BTreeSet};
@@ -186,8 +187,8 @@ pub struct Outcome {
     pub joint_failures: Vec<(Key, Box<Failure>)>,
     /// What the provider has sent in the end to remove each argument, if its first request did not work.
     pub clearings: BTreeMap<String, Json>,
-    /// By computed attribute, whether it has had the same value before and after every update.
-    pub unchanged_outputs: BTreeMap<String, bool>,
+    /// By top-level output that plans show as unknown in every update, what each update has done to it.
+    pub output_updates: BTreeMap<String, Vec<OutputUpdate>>,
     /// For a resource that refreshes from its list: some reads, each with the list's element.
     pub listed: Vec<Listed>,
     /// Whether all steps were reached.

@@ -4,6 +4,7 @@
 //! The experiment sends each argument a *tracer*: a recognisable value that it looks for in the next read.
 
 pub mod blame;
+pub mod outputs;
 mod removal;
 pub mod status;
 mod template;

@@ -59,7 +59,9 @@ impl ResourceTest<'_, '_> {
         if writable.len() < with_all_lines.lines.len() {
             self.fall_back_to(writable).await;
         }
-        let fixes = [self.fixes_to_write(), self.shown_lines()].concat();
+        let (mut fixes, shown) = (self.fixes_to_write(), self.shown_lines());
+        fixes.retain(|fix| !shown.iter().any(|narrower| narrower.overlaps(fix)));
+        fixes.extend(shown);
         self.context
             .add_to_log(self.type_name, || Observed::written(&fixes));
         let mut optional_lines = self.optional_lines();

@@ -1,11 +1,13 @@
 //! Finds the mapping lines that improve a working provider, and fix no failure. `--fix` writes `stable` for the outputs that
-//! no update changes, and `kept_by` for the secrets that the server keeps.
+//! no update changes, `volatile` for those that only some do, and `kept_by` for the secrets that the server keeps.
 //! A test cannot show that a refresh from the list suits production, so the report only suggests it.
 
 use super::{Kind, Line, ResourceTest, fixes};
 use crate::draft::Addition;
 use crate::fix::derive::{self, Fix};
 use crate::outcome::{Cell, KeptBy, Step};
+use crate::plan::{TestPlan, is_stated};
+use crate::table::outputs::Renewal;
 use serde_json::json;
 
 impl ResourceTest<'_, '_> {
@@ -31,36 +33,101 @@ impl ResourceTest<'_, '_> {
         fixer.additions_for(self.type_name, &fix)
     }
 
-    /// `stable` for each output that no update has changed, and `kept_by` for each secret that has survived an update without its value.
-    /// The reads have shown that, so the lines get no trial.
+    /// `stable` or `volatile` for the outputs, and `kept_by` for each secret that has survived an update without its value.
+    /// The reads have shown that, so the lines get no trial. One may take the place of this run's own `volatile: true`.
     pub(super) fn shown_lines(&self) -> Vec<Fix> {
         if self.is_stopped() || self.context.effort.is_quick {
             return Vec::new();
         }
         let names = self.unchanged_outputs();
-        let mut lines = Vec::from_iter(names.iter().map(|name| stable_line(name)));
+        let mut lines: Vec<Fix> = names.iter().map(|name| stable_line(name)).collect();
+        lines.extend(self.renewal_lines());
         let kept = self.context.kept_secrets.borrow();
         lines.extend(kept.iter().map(|(path, way)| kept_by_line(path, *way)));
-        lines.retain(|fix| {
-            self.is_writable(fix) && self.best.lines.iter().all(|line| !line.fix.overlaps(fix))
-        });
+        lines.retain(|fix| self.best.lines.iter().all(|line| !line.fix.overlaps(fix)));
+        lines.extend(self.dependency_lines());
+        lines.retain(|fix| self.is_writable(fix));
         if lines.is_empty() {
             return lines;
         }
-        let new = lines
-            .iter()
-            .map(|fix| Line::new(fix.clone(), Kind::Observed));
-        match self.rebuild(&Vec::from_iter(self.best.lines.iter().cloned().chain(new))) {
+        let mut all = self.best.lines.clone();
+        all.retain(|line| !lines.iter().any(|fix| fix.overlaps(&line.fix)));
+        all.extend(
+            lines
+                .iter()
+                .map(|fix| Line::new(fix.clone(), Kind::Observed)),
+        );
+        match self.rebuild(&all) {
             Some(_) => lines,
             None => Vec::new(),
         }
     }
 
-    /// Empty unless nothing has failed, and every argument has been updated that can be.
     fn unchanged_outputs(&self) -> Vec<String> {
-        let (outcome, Some(test_plan)) = (&self.best.outcome, self.test_plan()) else {
+        let Some(test_plan) = self.test_plan().filter(|plan| self.has_updated_all(plan)) else {
             return Vec::new();
         };
+        derive::unchanged_outputs(&test_plan, &self.best.outcome.output_updates)
+    }
+
+    /// `volatile: {with: name}` for each output that only such updates have changed.
+    fn dependency_lines(&self) -> Vec<Fix> {
+        let Some(test_plan) = self.test_plan().filter(|plan| self.has_updated_all(plan)) else {
+            return Vec::new();
+        };
+        let updates = &self.best.outcome.output_updates;
+        let mut lines = Vec::new();
+        for (name, sources) in derive::dependent_outputs(&test_plan, updates) {
+            let evidence = format!(
+                "it changed in updates of `{}`, and stayed in those of all other arguments",
+                sources.join("` or `")
+            );
+            let fix = changes_with_line(&name, &sources, &evidence);
+            let is_open = test_plan
+                .attribute(&name)
+                .is_some_and(|output| !is_stated(output, &["volatile", "stable"]));
+            // A line with further keys has been tried only as a whole.
+            let is_narrowed = |line: &Line| line.fix.entries.len() == 1 && line.fix.overlaps(&fix);
+            if is_open || self.best.lines.iter().any(is_narrowed) {
+                lines.push(fix);
+            }
+        }
+        lines
+    }
+
+    /// `volatile` for the members of elements that the server renews, such as their ids.
+    fn renewal_lines(&self) -> Vec<Fix> {
+        let Some(test_plan) = self.test_plan() else {
+            return Vec::new();
+        };
+        let mut lines = Vec::new();
+        for (list, found) in self.context.renewed_members.borrow().iter() {
+            if found.update != test_plan.resource.operations.update {
+                continue;
+            }
+            for (member, renewal) in &found.renewals {
+                let path = format!("{list}.{member}");
+                lines.push(match renewal {
+                    Renewal::WithList => changes_with_line(
+                        &path,
+                        std::slice::from_ref(list),
+                        "it changed when another element was added, and stayed in an update of another argument",
+                    ),
+                    Renewal::InEveryUpdate => Fix::attribute(
+                        &path,
+                        "volatile",
+                        true,
+                        "it changed when another element was added, and in an update of another argument",
+                    ),
+                });
+            }
+        }
+        lines
+    }
+
+    /// Whether nothing has failed, and every argument has been updated that can be.
+    fn has_updated_all(&self, test_plan: &TestPlan) -> bool {
+        let outcome = &self.best.outcome;
         let is_updated = |path: &String| match outcome.cell(Step::Update, path) {
             Some(Cell::Proven) => true,
             Some(Cell::NotApplicable(_)) => {
@@ -70,12 +137,7 @@ impl ResourceTest<'_, '_> {
         };
         let has_passed =
             outcome.is_finished && !outcome.has_failures() && outcome.joint_failures.is_empty();
-        if !has_passed || !test_plan.rows().iter().all(is_updated) {
-            return Vec::new();
-        }
-        derive::unchanged_outputs(&test_plan, |name| {
-            outcome.unchanged_outputs.get(name) == Some(&true)
-        })
+        has_passed && test_plan.rows().iter().all(is_updated)
     }
 
     fn is_writable(&self, fix: &Fix) -> bool {
@@ -98,7 +160,7 @@ impl ResourceTest<'_, '_> {
             // The key `-` appends to the list.
             keys: vec!["rules".to_owned(), "-".to_owned()],
             value: json!({"match": format!("{resource}:{pattern}"), "stable": true}),
-            evidence: "no tested update changed these outputs; `stable` keeps them from being \"known after apply\", but an apply fails if one does change".to_owned(),
+            evidence: "no tested update changed these outputs; `stable` keeps them from being \"known after apply\"".to_owned(),
         })
     }
 }
@@ -124,4 +186,12 @@ fn stable_line(name: &str) -> Fix {
         true,
         "no update of any argument has changed it",
     )
+}
+
+fn changes_with_line(path: &str, arguments: &[String], evidence: &str) -> Fix {
+    let with = match arguments {
+        [argument] => json!(argument),
+        _ => json!(arguments),
+    };
+    Fix::attribute(path, "volatile", json!({"with": with}), evidence)
 }

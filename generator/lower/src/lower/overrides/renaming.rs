@@ -153,6 +153,15 @@ pub fn original<'a>(
     renamed.map_or(name, String::as_str)
 }
 
+/// Gives the arguments under `volatile.with` their new names, so that a line may have either.
+pub fn follow_in_changes_with(entries: &mut super::Entries, resource_entry: &ResourceMapping) {
+    for entry in entries.values_mut() {
+        for argument in &mut entry.changes_with {
+            *argument = followed(argument, resource_entry);
+        }
+    }
+}
+
 /// The address `name` after all renames, including those of enclosing objects.
 pub fn followed(name: &str, resource_entry: &ResourceMapping) -> String {
     let (mut old, mut new) = (String::new(), String::new());

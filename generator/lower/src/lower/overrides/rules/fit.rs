@@ -12,11 +12,15 @@ use crate::lower::overrides::retype::{self, Around};
 use crate::lower::overrides::{value_table, wire_form};
 use crate::mapping::keys::{AttributeKey, BlockKey, SettingsKey};
 use crate::mapping::{AttributeMapping, Container, Order, Rule, Typed};
-use crate::model::{Attribute, Clear, Direction, Equality, Fact, Form, Kind, Presence, Sent};
+use crate::model::{
+    Attribute, AttributeMap, Clear, Direction, Equality, Fact, Form, Kind, Presence, Sent,
+};
 
 /// The context of the attribute.
 #[derive(Clone, Copy)]
-pub struct Target {
+pub struct Target<'a> {
+    /// The top-level attributes of its type.
+    pub root: &'a AttributeMap,
     pub owner: Owner,
     pub around: Around,
     /// Whether `rename`, `own` and `version` reach the passes that need them.
@@ -39,7 +43,7 @@ pub fn converts_like_entry(rule: &Rule) -> bool {
 /// it, only keys that do not depend on them are returned.
 pub fn keys<'r>(
     rule: &'r Rule,
-    target: Target,
+    target: Target<'_>,
     attribute: &Attribute,
     outcome: Option<&Attribute>,
 ) -> Vec<&'r str> {
@@ -64,7 +68,7 @@ pub fn keys<'r>(
 struct Fit<'a> {
     rule: &'a Rule,
     settings: &'a AttributeMapping,
-    target: Target,
+    target: Target<'a>,
     attribute: &'a Attribute,
     outcome: Option<&'a Attribute>,
 }
@@ -130,12 +134,21 @@ impl Fit<'_> {
             }
             Key::Order if keyed_map::is_requested(self.attribute, settings) => self.can_be_map(),
             Key::Order => in_plans(takes_order),
+            Key::Volatile if !is_exact(self.rule) && !self.has_followed_arguments() => false,
             Key::Stable | Key::Volatile => in_plans(|_, one| is_set_by_server(one)),
             Key::Replace => in_plans(takes_replace),
             Key::Clear => in_plans(takes_clear),
             Key::Equal if is_exact(self.rule) && settings.canonical_form().is_some() => is_resource,
             Key::Equal => in_plans(takes_equality),
         }
+    }
+
+    /// Whether the type has each argument under `volatile.with`.
+    fn has_followed_arguments(&self) -> bool {
+        self.settings.changes_with.iter().all(|address| {
+            let argument = self.target.root.find(address);
+            argument.is_some_and(|argument| argument.presence.is_argument())
+        })
     }
 
     fn is_input(&self) -> bool {

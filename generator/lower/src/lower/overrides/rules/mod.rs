@@ -15,7 +15,7 @@ mod twins;
 mod unshaped;
 
 use super::retype::Around;
-use super::{Entries, constraints, entry, secrets};
+use super::{Entries, constraints, entry, renaming, secrets};
 use crate::diagnostic::{Code, Diagnostic, Sink, nearest};
 use crate::lower::attribute::address;
 use crate::lower::attribute::max_depth::Recursions;
@@ -318,8 +318,12 @@ impl Settings<'_> {
             .unwrap_or_default();
         if !self.rules.is_empty() {
             self.skipped.take();
-            self.walk(wanted, ("", Around::Object), &self.schemas, &mut entries);
+            let root = (attributes, "", Around::Object);
+            self.walk(wanted, root, &self.schemas, &mut entries);
             self.add_extras(attributes, &mut entries);
+        }
+        if let Some(entry) = self.entry {
+            renaming::follow_in_changes_with(&mut entries, entry);
         }
         entries
     }
@@ -327,7 +331,7 @@ impl Settings<'_> {
     fn walk(
         &self,
         attributes: &AttributeMap,
-        (prefix, around): (&str, Around),
+        (root, prefix, around): (&AttributeMap, &str, Around),
         schemas: &[Rc<Schema>],
         entries: &mut Entries,
     ) {
@@ -335,7 +339,7 @@ impl Settings<'_> {
         for (name, attribute) in attributes {
             let address = format!("{prefix}{name}");
             let places = condition::places(self.api, &objects, attribute);
-            let mut entry = self.combined(&address, (attribute, around), &places);
+            let mut entry = self.combined(&address, (root, attribute, around), &places);
             if let Some(nested) = attribute.kind.object() {
                 let inner = match attribute.inline {
                     true => objects.clone(),
@@ -345,7 +349,8 @@ impl Settings<'_> {
                     Kind::Object(_) => around,
                     _ => Around::Collection,
                 };
-                self.walk(nested, (&format!("{address}."), around), &inner, entries);
+                let prefix = format!("{address}.");
+                self.walk(nested, (root, &prefix, around), &inner, entries);
                 // An object whose members are all ignored is ignored too.
                 let ignored = |name| {
                     entries
@@ -394,7 +399,7 @@ impl Settings<'_> {
     fn combined(
         &self,
         address: &str,
-        (attribute, around): (&Attribute, Around),
+        (root, attribute, around): (&AttributeMap, &Attribute, Around),
         places: &[Position],
     ) -> Option<AttributeMapping> {
         let prefix = &address[..address.rfind('.').map_or(0, |dot| dot + 1)];
@@ -416,6 +421,7 @@ impl Settings<'_> {
         self.record_write_only(&matching, address);
         let own = self.entry_at(address);
         let target = fit::Target {
+            root,
             owner: self.owner,
             around,
             is_followed: self.is_followed,

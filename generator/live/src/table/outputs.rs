@@ -1,0 +1,35 @@
+//! What the updates of a lifecycle have done to the values that the server sets.
+
+use gen_model::model::Operation;
+use std::collections::{BTreeMap, BTreeSet};
+
+/// What one update has done to one output.
+#[derive(Clone, Debug)]
+pub struct OutputUpdate {
+    /// The top-level arguments that the update has changed.
+    pub arguments: BTreeSet<String>,
+    pub effect: Effect,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Effect {
+    Kept,
+    Changed,
+    /// It has stayed, but that proves nothing: it was empty, or it shows another object, with which it may change.
+    Inconclusive,
+}
+
+/// The members of a list's elements that the server renews.
+pub struct RenewedMembers {
+    /// The update with which that was seen. One with another body may send the list more often.
+    pub update: Option<Operation>,
+    pub renewals: BTreeMap<String, Renewal>,
+}
+
+/// When the server gives a new value to a member of an element that stays, such as its id.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Renewal {
+    /// In an update of the list, and not in one of another argument.
+    WithList,
+    InEveryUpdate,
+}
