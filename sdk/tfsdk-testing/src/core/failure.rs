@@ -103,10 +103,21 @@ pub(super) fn messages(from: &[wire::Diagnostic], found: &mut Vec<Violation>) ->
             is_error: diagnostic.severity == 1,
             summary: diagnostic.summary.clone(),
             detail: diagnostic.detail.clone(),
-            path: diagnostic.attribute.as_ref().map(path).unwrap_or_default(),
+            path: whole_path(diagnostic).unwrap_or_default(),
         }
     };
     from.iter().map(read).collect()
+}
+
+/// The attribute of a diagnostic, up to any element of a set. `tfsdk` sends only the steps that Terraform can find in the
+/// source, and has the whole path in the detail.
+fn whole_path(diagnostic: &wire::Diagnostic) -> Option<String> {
+    let sent = diagnostic.attribute.as_ref()?;
+    let last_line = diagnostic.detail.lines().next_back().unwrap_or_default();
+    match last_line.strip_prefix("Attribute: ") {
+        Some(whole) => whole.split("[*]").next().map(str::to_owned),
+        None => Some(path(sent)),
+    }
 }
 
 /// Formats a path: `owner.emails[0]`.

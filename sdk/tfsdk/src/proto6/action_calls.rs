@@ -2,11 +2,10 @@
 
 use super::service::{RpcResult, Service};
 use super::streams::{TaskGuard, once};
-use super::{from_proto, to_proto};
+use super::{from_proto, source_lines, to_proto};
 use crate::Diagnostics;
 use crate::action::{Progress, ValidateActionRequest};
 use crate::engine::registry::ProviderStatus;
-use crate::engine::secret_keys;
 use crate::engine::{act, validate};
 use futures_util::stream;
 use std::sync::Arc;
@@ -36,7 +35,7 @@ impl Service {
         });
         let outcome = validate::kind(name, &checked.schema, &config, work).await;
         Ok(proto::validate_action_config::Response {
-            diagnostics: to_proto::diagnostics(outcome),
+            diagnostics: source_lines::diagnostics(checked, request.config.as_ref(), outcome),
         })
     }
 
@@ -64,10 +63,11 @@ impl Service {
         let answer = act::plan(name, action.as_ref(), &context, &config).await;
         Ok(proto::plan_action::Response {
             deferred: to_proto::deferred(answer.deferred),
-            diagnostics: to_proto::diagnostics(secret_keys::hide(
-                &checked.schema.block,
+            diagnostics: source_lines::diagnostics(
+                checked,
+                request.config.as_ref(),
                 answer.diagnostics,
-            )),
+            ),
         })
     }
 
@@ -80,12 +80,11 @@ impl Service {
         let work = service.start_action(request);
         match self.caught("invoke_action", work).await {
             Ok(stream) => stream,
-            Err(diagnostics) => once(self.completed(diagnostics)),
+            Err(diagnostics) => once(self.completed(to_proto::diagnostics(diagnostics))),
         }
     }
 
-    fn completed(&self, diagnostics: Diagnostics) -> proto::invoke_action::Event {
-        let mut diagnostics = to_proto::diagnostics(diagnostics);
+    fn completed(&self, mut diagnostics: Vec<proto::Diagnostic>) -> proto::invoke_action::Event {
         self.mask(&mut diagnostics);
         proto::invoke_action::Event {
             r#type: Some(Kind::Completed(Completed { diagnostics })),
@@ -101,8 +100,8 @@ impl Service {
         let checked = kinds.schema(&name)?;
         self.registry.need_configured()?;
         let action = kinds.instance(&name)?;
-        let config = request.config.as_ref();
-        let config = from_proto::value("configuration", config, &checked.value_type)?;
+        let message = request.config;
+        let config = from_proto::value("configuration", message.as_ref(), &checked.value_type)?;
         let context = self.context_of(FIELD, &name);
         let guard = TaskGuard::cancelling(&context);
         let (progress, lines) = Progress::new();
@@ -117,7 +116,11 @@ impl Service {
                 let (schema, action) = (&checked.schema, action.as_ref());
                 let outcome =
                     act::invoke(&name, action, &context, schema, &config, &progress).await;
-                let _ = done.send(outcome);
+                let _ = done.send(source_lines::diagnostics(
+                    checked,
+                    message.as_ref(),
+                    outcome,
+                ));
             }
             .in_current_span(),
         );
@@ -148,9 +151,9 @@ impl Service {
 struct Running {
     service: Service,
     lines: mpsc::Receiver<String>,
-    end: oneshot::Receiver<Diagnostics>,
+    end: oneshot::Receiver<Vec<proto::Diagnostic>>,
     /// The action's diagnostics, once it has finished.
-    outcome: Option<Diagnostics>,
+    outcome: Option<Vec<proto::Diagnostic>>,
     _guard: TaskGuard,
 }
 
@@ -177,9 +180,9 @@ impl Running {
     }
 }
 
-fn ended_without_result() -> Diagnostics {
-    Diagnostics::from_error(
+fn ended_without_result() -> Vec<proto::Diagnostic> {
+    to_proto::diagnostics(Diagnostics::from_error(
         "The action ended unexpectedly",
         "The action ended without reporting a result. This is a bug in the provider; please report it to its developers.",
-    )
+    ))
 }

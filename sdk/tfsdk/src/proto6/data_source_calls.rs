@@ -2,13 +2,12 @@
 //! without it, or fails.
 
 use super::service::{RpcResult, Service};
-use super::{from_proto, to_proto};
+use super::{from_proto, source_lines, to_proto};
 use crate::Diagnostics;
 use crate::data_source::{ValidateDataSourceRequest, WithoutProvider};
 use crate::deferral::Deferred;
 use crate::engine::read_data_source::{deferred_state, read_data_source, without_provider};
 use crate::engine::registry::ProviderStatus;
-use crate::engine::secret_keys;
 use crate::engine::validate;
 use tfplugin6::proto;
 
@@ -32,7 +31,7 @@ impl Service {
         });
         let found = validate::kind(name, &checked.schema, &config, work).await;
         Ok(proto::validate_data_resource_config::Response {
-            diagnostics: to_proto::diagnostics(found),
+            diagnostics: source_lines::diagnostics(checked, request.config.as_ref(), found),
         })
     }
 
@@ -74,10 +73,7 @@ impl Service {
         Ok(proto::read_data_source::Response {
             state: to_proto::value(&state, wanted, &mut diagnostics),
             deferred: to_proto::deferred(deferred),
-            diagnostics: to_proto::diagnostics(secret_keys::hide(
-                &checked.schema.block,
-                diagnostics,
-            )),
+            diagnostics: source_lines::diagnostics(checked, request.config.as_ref(), diagnostics),
         })
     }
 }

@@ -1,10 +1,9 @@
 //! Handles the RPCs of ephemeral resources: validate, open, renew and close.
 
 use super::service::{RpcResult, Service};
-use super::{from_proto, to_proto};
+use super::{from_proto, source_lines, to_proto};
 use crate::engine::ephemeral::{close, deferred_response, open, renew};
 use crate::engine::registry::ProviderStatus;
-use crate::engine::secret_keys;
 use crate::engine::validate;
 use crate::ephemeral_resource::ValidateEphemeralRequest;
 use std::time::{SystemTime, UNIX_EPOCH};
@@ -30,7 +29,7 @@ impl Service {
         });
         let found = validate::kind(name, &checked.schema, &config, work).await;
         Ok(proto::validate_ephemeral_resource_config::Response {
-            diagnostics: to_proto::diagnostics(found),
+            diagnostics: source_lines::diagnostics(checked, request.config.as_ref(), found),
         })
     }
 
@@ -66,10 +65,11 @@ impl Service {
             renew_at: response.renew_at.map(timestamp),
             private: Some(response.private.encode().into()),
             deferred: to_proto::deferred(response.deferred),
-            diagnostics: to_proto::diagnostics(secret_keys::hide(
-                &checked.schema.block,
+            diagnostics: source_lines::diagnostics(
+                checked,
+                request.config.as_ref(),
                 response.diagnostics,
-            )),
+            ),
         })
     }
 

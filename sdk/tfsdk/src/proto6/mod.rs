@@ -9,6 +9,7 @@
 //! | Which handle those of the other kinds of types? | `data_source_calls`, `ephemeral_calls`, `list_calls`, `action_calls`, `function_calls`, `state_store_calls` |
 //! | What do these share? | `subject`, `streams`, `additions` |
 //! | How are messages decoded and encoded? | `from_proto`, `to_proto`, `schema` |
+//! | Which lines does Terraform print for a diagnostic? | `source_lines` |
 //! | How are an RPC's values written for debugging? | `data_dump` |
 //! | Do the engine's checks agree with those of `tfsdk-testing`? | `differential` |
 
@@ -26,6 +27,7 @@ mod provider_calls;
 mod resource_calls;
 mod schema;
 mod service;
+mod source_lines;
 mod state_store_calls;
 mod streams;
 mod subject;

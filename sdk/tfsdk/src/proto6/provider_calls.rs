@@ -1,7 +1,7 @@
 //! Handles the RPCs of the provider itself: metadata, schemas, validate and configure.
 
 use super::service::{RpcResult, Service};
-use super::{from_proto, schema, to_proto};
+use super::{from_proto, schema, source_lines};
 use crate::collect::IntoMap as _;
 use crate::engine::registry::Kinds;
 use std::collections::BTreeMap;
@@ -88,11 +88,12 @@ impl Service {
         &self,
         request: proto::validate_provider_config::Request,
     ) -> RpcResult<proto::validate_provider_config::Response> {
-        let wanted = &self.registry.provider_schema()?.value_type;
-        let config = from_proto::value("configuration", request.config.as_ref(), wanted)?;
+        let checked = self.registry.provider_schema()?;
+        let message = request.config.as_ref();
+        let config = from_proto::value("configuration", message, &checked.value_type)?;
         let found = self.registry.validate(&self.context(), &config).await;
         Ok(proto::validate_provider_config::Response {
-            diagnostics: to_proto::diagnostics(found),
+            diagnostics: source_lines::diagnostics(checked, message, found),
         })
     }
 
@@ -101,14 +102,15 @@ impl Service {
         request: proto::configure_provider::Request,
     ) -> RpcResult<proto::configure_provider::Response> {
         self.reset_stop();
-        let wanted = &self.registry.provider_schema()?.value_type;
-        let config = from_proto::value("configuration", request.config.as_ref(), wanted)?;
+        let checked = self.registry.provider_schema()?;
+        let message = request.config.as_ref();
+        let config = from_proto::value("configuration", message, &checked.value_type)?;
         let version = &request.terraform_version;
         let context =
             self.with_request_info(self.context(), request.client_capabilities.as_ref(), None)?;
         let found = self.registry.configure(&context, &config, version).await;
         Ok(proto::configure_provider::Response {
-            diagnostics: to_proto::diagnostics(found),
+            diagnostics: source_lines::diagnostics(checked, message, found),
         })
     }
 }

@@ -35,7 +35,7 @@ impl Service {
         };
         let found = validate::resource(subject.target(), write_only, &config).await;
         Ok(proto::validate_resource_config::Response {
-            diagnostics: to_proto::diagnostics(found),
+            diagnostics: subject.diagnostics_in(request.config.as_ref(), found),
         })
     }
 
@@ -118,7 +118,7 @@ impl Service {
             planned_private: result.private.encode().into(),
             planned_identity: subject.identity_message(&result.identity, &mut result.diagnostics),
             deferred: to_proto::deferred(result.deferred),
-            diagnostics: subject.diagnostics(result.diagnostics),
+            diagnostics: subject.diagnostics_in(request.config.as_ref(), result.diagnostics),
             ..proto::plan_resource_change::Response::default()
         })
     }
@@ -158,7 +158,7 @@ impl Service {
             new_state: subject.message(&result.state, &mut result.diagnostics),
             private: result.private.encode().into(),
             new_identity: subject.identity_message(&result.identity, &mut result.diagnostics),
-            diagnostics: subject.diagnostics(result.diagnostics),
+            diagnostics: subject.diagnostics_in(request.config.as_ref(), result.diagnostics),
             ..proto::apply_resource_change::Response::default()
         })
     }

@@ -2,7 +2,7 @@
 //! identity. Also decodes and encodes values with those schemas.
 
 use super::service::{RpcResult, Service};
-use super::{from_proto, to_proto};
+use super::{from_proto, source_lines, to_proto};
 use crate::engine::Target;
 use crate::engine::guard::Owned;
 use crate::engine::identity::RequestIdentity;
@@ -77,7 +77,16 @@ impl Subject<'_> {
     }
 
     pub(super) fn diagnostics(&self, diagnostics: Diagnostics) -> Vec<proto::Diagnostic> {
-        to_proto::diagnostics(self.without_secret_keys(diagnostics))
+        self.diagnostics_in(None, diagnostics)
+    }
+
+    /// Like `diagnostics`, for an RPC that has the configuration.
+    pub(super) fn diagnostics_in(
+        &self,
+        config: Option<&proto::DynamicValue>,
+        diagnostics: Diagnostics,
+    ) -> Vec<proto::Diagnostic> {
+        source_lines::diagnostics(self.checked, config, diagnostics)
     }
 
     /// Encodes a config or state.

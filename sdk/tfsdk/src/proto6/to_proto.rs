@@ -2,7 +2,7 @@
 
 use crate::deferral::Deferred;
 use crate::value::msgpack;
-use crate::{AttributePath, Diagnostic, Diagnostics, Number, Severity, Step, Type, Value};
+use crate::{AttributePath, Diagnostic, Diagnostics, Severity, Step, Type, Value};
 use tfplugin6::proto;
 use tfplugin6::proto::attribute_path::step::Selector;
 use tfplugin6::proto::deferred::Reason;
@@ -58,8 +58,19 @@ pub(super) fn deferred(reason: Option<Deferred>) -> Option<proto::Deferred> {
 const MAX_TEXT_BYTES: usize = 64 << 10;
 const MAX_DIAGNOSTICS: usize = 200;
 
-/// Encodes the diagnostics. If there are too many, keeps errors before warnings.
+/// Encodes diagnostics whose schema is not at hand. Terraform can print the lines of any top-level attribute.
 pub(super) fn diagnostics(diagnostics: Diagnostics) -> Vec<proto::Diagnostic> {
+    diagnostics_at(diagnostics, |path| {
+        path.steps().iter().take(1).cloned().collect()
+    })
+}
+
+/// Encodes the diagnostics, with the path that `locate` gives for each of theirs. If there are too many, keeps errors
+/// before warnings.
+pub(super) fn diagnostics_at(
+    diagnostics: Diagnostics,
+    locate: impl Fn(&AttributePath) -> AttributePath,
+) -> Vec<proto::Diagnostic> {
     let mut all: Vec<_> = diagnostics.into_iter().collect();
     if all.len() > MAX_DIAGNOSTICS {
         all.sort_by_key(|found| found.severity != Severity::Error);
@@ -77,7 +88,9 @@ pub(super) fn diagnostics(diagnostics: Diagnostics) -> Vec<proto::Diagnostic> {
             path: None,
         });
     }
-    all.into_iter().map(diagnostic).collect()
+    all.into_iter()
+        .map(|found| diagnostic(found, &locate))
+        .collect()
 }
 
 /// Truncates a string that exceeds the limit.
@@ -90,9 +103,12 @@ fn cut(mut text: String) -> String {
     text
 }
 
-/// The detail repeats the path, since for nested attributes Terraform points only at the resource's line. An empty path
-/// is not sent: old versions of Terraform reject it.
-fn diagnostic(diagnostic: Diagnostic) -> proto::Diagnostic {
+/// The detail has the whole path, since Terraform gets only a part of it. An empty path is not sent: old versions of
+/// Terraform reject it.
+fn diagnostic(
+    diagnostic: Diagnostic,
+    locate: &impl Fn(&AttributePath) -> AttributePath,
+) -> proto::Diagnostic {
     let severity = match diagnostic.severity {
         Severity::Error => proto::diagnostic::Severity::Error,
         Severity::Warning => proto::diagnostic::Severity::Warning,
@@ -114,18 +130,9 @@ fn diagnostic(diagnostic: Diagnostic) -> proto::Diagnostic {
         detail,
         attribute: given
             .as_ref()
-            .map(|given| path(&before_literal_key(given)))
+            .map(|given| path(&locate(given)))
             .filter(|path| !path.steps.is_empty()),
     }
-}
-
-/// Cuts a path at a map key that users may have written without quotes, as in `ports = {80 = {…}}`. Terraform crashes when
-/// it looks for the line of such a key.
-fn before_literal_key(path: &AttributePath) -> AttributePath {
-    let is_literal = |key: &str| key.parse::<bool>().is_ok() || Number::parse(key).is_ok();
-    let steps = path.steps().iter();
-    let kept = steps.take_while(|step| !matches!(step, Step::Key(key) if is_literal(key)));
-    kept.fold(AttributePath::root(), |path, step| path.with(step.clone()))
 }
 
 /// Converts `read_resource` to `ReadResource`, the RPC's name in logs.
