@@ -177,9 +177,18 @@ fn display_name<'s>(
     id::DISPLAYED.iter().chain(searched).find_map(|name| {
         let attribute =
             named(declaration.attributes, name).filter(|attribute| !attribute.sensitive)?;
-        state
-            .attribute(attribute.name)?
-            .as_str()
-            .filter(|text| !text.is_empty())
+        text_or_translation(state.attribute(attribute.name)?)
     })
+}
+
+/// A string, or the English text in a map of languages such as `{de = "Keller", en = "Cellar"}`, or else its first.
+fn text_or_translation(value: &Value) -> Option<&str> {
+    let translations = value.as_map().into_iter().flatten();
+    let (english, others): (Vec<_>, Vec<_>) =
+        translations.partition(|(language, _)| language.split(['-', '_']).next() == Some("en"));
+    let translations = english.into_iter().chain(others).map(|(_, text)| text);
+    std::iter::once(value)
+        .chain(translations)
+        .filter_map(Value::as_str)
+        .find(|text| !text.is_empty())
 }
