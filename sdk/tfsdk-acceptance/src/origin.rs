@@ -85,8 +85,12 @@ pub(crate) fn of_expressions(keys: &[String]) -> Option<String> {
 pub(crate) fn skip(mut report: Report, excuse: &str) -> Report {
     if let Some((step, failure)) = report.failure() {
         // The rest is the provider's advice, which takes the mock for the API.
-        let detail = failure.detail.split(". ").next().unwrap_or_default();
-        let detail = detail.lines().next().unwrap_or_default();
+        let first_line = failure.detail.lines().next().unwrap_or_default();
+        let detail = first_line
+            .split(". ")
+            .take(2)
+            .collect::<Vec<_>>()
+            .join(". ");
         let reason = format!("{NEEDS_LIVE_TEST} {excuse}; {step} fails on the mock: {detail}");
         report.outcome.skipped = Some(reason);
     }

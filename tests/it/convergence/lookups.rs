@@ -86,7 +86,7 @@ async fn none_or_several_are_an_error_with_the_candidates() {
         (
             json!({"slug": "Rome"}),
             "slug:Rome",
-            "no object whose `slug` is as given",
+            "No object has this `slug`",
         ),
         (
             json!({"labels": {"a.io/b": "c"}}),
@@ -356,7 +356,7 @@ async fn a_filter_that_finds_another_object_proves_absence_without_the_whole_lis
         .read_data_source("acme_widget", json!({"name": "none"}))
         .await;
     let error = found.unwrap_err().to_string();
-    assert!(error.contains("lists no object"), "{error}");
+    assert!(error.contains("No object has"), "{error}");
     let lines = server.lines();
     assert!(
         lines.iter().any(|line| line.contains("name=n0")),

@@ -226,7 +226,7 @@ async fn an_edited_element_of_a_subset_keeps_the_members_of_others_or_fails() {
         );
         if kept.is_null() {
             let error = api.fails(&config(2)).await;
-            assert!(error.contains("`layout/rows/0/theirs`"), "{error}");
+            assert!(error.contains("`layout.rows[0].theirs`"), "{error}");
         } else {
             api.converges(&config(2)).await;
         }

@@ -359,7 +359,8 @@ impl Lifecycle<'_> {
             {
                 failure.message = failure
                     .message
-                    .replace(&format!("{name}: {text}"), &format!("{name}: {MASK}"));
+                    .replace(&format!("{name}: {text}"), &format!("{name}: {MASK}"))
+                    .replace(&format!("`: {text}"), &format!("`: {MASK}"));
             }
         }
         if failure.cause == Cause::ProviderError && failure.rejection().is_some() {

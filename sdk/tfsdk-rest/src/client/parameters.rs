@@ -58,13 +58,17 @@ impl Parameters {
 
     /// The error for an attribute that neither the configuration nor the provider sets.
     pub(crate) fn missing(&self, name: &'static str, source: &str) -> Failure {
-        let (_, variable) = self.of(source);
+        let default = self.how_to_set_default(source);
         Failure::of_attribute(
             name,
-            format!(
-                "`{name}` is not set. Set it here, or set a default with `{source}` in the \
-                 provider block or the environment variable {variable}."
-            ),
+            format!("`{name}` is not set. Set it here, or {default}."),
+        )
+    }
+
+    pub(crate) fn how_to_set_default(&self, source: &str) -> String {
+        let (_, variable) = self.of(source);
+        format!(
+            "set a default with `{source}` in the provider block or the environment variable {variable}"
         )
     }
 }

@@ -1,9 +1,9 @@
-//! The message for an error response, with advice by status and method.
+//! The message for an error response, with a first sentence and advice by status and method.
 
 use super::Client;
 use crate::declaration::Method;
 use crate::failure::{Failure, RETRY};
-use crate::value::secrets::Secrets;
+use crate::value::secrets::{Secrets, Shown};
 use crate::wire::request::Request;
 use crate::wire::response::Response;
 
@@ -15,13 +15,27 @@ impl Client {
         response: &Response,
         secrets: &Secrets,
     ) -> Failure {
-        let status = response.status_text();
-        let message = response
-            .explanation(secrets)
-            .filter(|said| !status.ends_with(said.as_str()) && said.as_str() != "{}")
-            .map_or_else(|| ".".to_owned(), |said| format!(": {said}"));
-        let call = request.describe(secrets);
-        let mut failure = Failure::new(format!("{call} returned {status}{message}"))
+        let explanation = response.explanation(secrets);
+        let message = explanation.as_ref().map_or("", Shown::as_str);
+        self.refusal_with_message(request, response, secrets, message)
+    }
+
+    /// Like `refusal`, with only this `message` of the server, which must be masked.
+    pub(crate) fn refusal_with_message(
+        &self,
+        request: &Request,
+        response: &Response,
+        secrets: &Secrets,
+        message: &str,
+    ) -> Failure {
+        let (call, status) = (request.describe(secrets), response.status_text());
+        let text = if status.ends_with(message) || message == "{}" {
+            format!("{call} returned {status}.")
+        } else {
+            format!("{call} returned {status}: {message}")
+        };
+        let mut failure = Failure::new(text)
+            .introduced_by(introduction(request, response))
             .with_status(response.status)
             .or_advise(&advice(request, response, self.settings.limits.offers_pace));
         if response.is_exhausted && !response.is_rate_limited() {
@@ -37,6 +51,22 @@ impl Client {
             failure = self.with_credentials_advice(failure, request, response);
         }
         failure
+    }
+}
+
+fn introduction(request: &Request, response: &Response) -> &'static str {
+    match (response.status, request.method) {
+        _ if response.is_rate_limited() => "The API has received too many requests.",
+        (401, _) => "The API did not accept the credentials.",
+        (402 | 403 | 407, _) => "Access was denied.",
+        (404 | 410, _) => "The API did not find an object.",
+        (405 | 406 | 411 | 415 | 501, _) => "The API does not support this request.",
+        (408 | 425 | 500.., _) => "The API failed.",
+        (400..=499, Method::Delete) => "The API refused the deletion.",
+        (409 | 412 | 423 | 424, _) => "The API reported a conflict.",
+        (413 | 414 | 431, _) => "The values are too large for the API.",
+        (400 | 422, _) => "The API rejected the values.",
+        _ => "The API did not accept the request.",
     }
 }
 
@@ -83,14 +113,8 @@ fn advice(request: &Request, response: &Response, offers_pace: bool) -> String {
         (413 | 414 | 431, _) => "Reduce the size of the values in the configuration, or ask the \
                                  API's operator to raise the limit."
             .into(),
-        (400..=499, Method::Get) => format!(
-            "Check the IDs and arguments that the request is built from. If they are valid, \
-             {OTHERWISE}."
-        ),
-        (400..=499, _) => format!(
-            "Correct the values that the API rejects in the configuration. If they are valid, \
-             {OTHERWISE}."
-        ),
+        (400..=499, Method::Get) => "Check the IDs and arguments that the request is built from.".into(),
+        (400..=499, _) => "Correct the values that the API rejects in the configuration.".into(),
         _ => format!("Check the provider's `{endpoint}` and any proxy in front of the API."),
     }
 }

@@ -335,7 +335,10 @@ impl RestDataSource {
         loop {
             let element = match elements.next().await? {
                 Found::Element(element) => element,
-                Found::Gone(failure) => return Err(not_found_failure(failure)),
+                Found::Gone(failure) => {
+                    let failure = not_found_failure(failure);
+                    return Err(exchange.at_missing_parent(&self.declaration.read, failure));
+                }
                 Found::End => return Ok(Value::list(values)),
             };
             let mut misfits = Vec::new();

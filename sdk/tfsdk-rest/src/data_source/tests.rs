@@ -266,10 +266,10 @@ async fn a_name_must_be_of_one_object() {
     .await;
     let given = [("stand", "n".into()), ("name", "Tea".into())];
     for words in [
-        "GET /stands/n/drinks lists no object whose `name` is as given.",
-        "lists 7 objects whose `name` is as given, but the data source requires exactly one. Set `id` instead, to one of 1, \
+        "No object has this `name` in this `stand`. GET /stands/n/drinks lists none.",
+        "but the data source requires exactly one. GET /stands/n/drinks lists 7 objects. Set `id` instead, to one of 1, \
          2, 3, 4, 5, ….",
-        "lists no object",
+        "No object has",
         "GET /stands/n/drinks returned 500",
     ] {
         let (_, diagnostics) = read(&FOUND, &mock, &given).await;

@@ -110,7 +110,7 @@ impl RestEphemeral {
     fn exchange<'a>(
         &'a self,
         context: &'a Context,
-        known: &Value,
+        known: &'a Value,
     ) -> Result<Exchange<'a>, Failure> {
         let client = Client::required(self.client.as_deref())?;
         let (attributes, parameters) = (

@@ -87,6 +87,8 @@ pub(crate) struct Exchange<'a> {
     pub prior: &'a Value,
     /// The configuration of this RPC, or null.
     pub config: &'a Value,
+    /// The values at which errors point: the plan, or else the configuration or the state.
+    arguments: &'a Value,
     error_checks: Option<ErrorChecks>,
     /// Set by `adding`.
     is_adding: bool,
@@ -135,6 +137,7 @@ impl<'a> Exchange<'a> {
             transforms: None,
             prior: &Value::Null,
             config: &Value::Null,
+            arguments: &Value::Null,
             error_checks: None,
             is_adding: false,
             ledger: Shared::default(),
@@ -214,8 +217,10 @@ impl<'a> Exchange<'a> {
     }
 
     /// Hides the arguments of the `known` objects in messages, except the ids: those in the path of `operation`, and
-    /// the keys by which it searches a list.
-    pub(crate) fn hiding_arguments(mut self, operation: &Operation, known: &[&Value]) -> Self {
+    /// the keys by which it searches a list. Messages name places in the first object that is not null.
+    pub(crate) fn hiding_arguments(mut self, operation: &Operation, known: &[&'a Value]) -> Self {
+        let first = known.iter().copied().find(|object| !object.is_null());
+        self.arguments = first.unwrap_or(&Value::Null);
         let attribute = |name| parameter_attribute(name, self.attributes, self.path_parameters);
         let mut ids = Vec::from_iter(path::parameters(operation.path).filter_map(attribute));
         ids.extend(operation.among.iter().map(|(_, name)| *name));
@@ -408,16 +413,13 @@ impl<'a> Exchange<'a> {
                 path: request.path.clone(),
             }))
         } else {
-            let failure = self.client.refusal(request, &response, &self.secrets);
+            let failure = self.refusal(request, &response);
             let failure = self.with_facts_of(&response, failure);
             let failure = failure.with_not_found(self.bare_404(request, &response));
             let failure =
                 failure.in_use(request.method != Method::Get && self.says_in_use(&response));
             let failure = match response.status {
                 412 => explain_failed_precondition(failure, request, &response),
-                400 | 422 if request.body.is_some() => {
-                    rejected::locate(failure, self.attributes, &response.body)
-                }
                 428 => self.explain_missing_precondition(failure, request),
                 408 | 500..=599 if response.late.is_none() => failure.transient(),
                 _ if response.is_rate_limited() && response.late.is_none() => failure.transient(),

@@ -1,9 +1,11 @@
 //! [`Failure`], the error type of this crate: what went wrong, and what the user and the maintainer can do.
 //!
 //! `advice` has the mapping lines that a failure suggests, `rejection` the message of its error response, `not_found`
-//! what is needed to check a 404, `stop` the reasons for not sending a write, and `warning` the kinds of warnings.
+//! what is needed to check a 404, `diagnostic` how Terraform shows it, `stop` the reasons for not sending a write, and
+//! `warning` the kinds of warnings.
 
 mod advice;
+mod diagnostic;
 mod not_found;
 mod rejection;
 mod stop;
@@ -15,10 +17,11 @@ pub(crate) use rejection::Rejection;
 pub use stop::Stop;
 pub(crate) use warning::Warning;
 
+use diagnostic::Presentation;
 use std::fmt;
 use std::sync::Arc;
 use std::time::Duration;
-use tfsdk::{AttributePath, Diagnostics};
+use tfsdk::AttributePath;
 
 /// Advice for a failure that a user cannot resolve.
 pub(crate) const REPORT: &str = "Report this to the provider's maintainer.";
@@ -54,7 +57,7 @@ pub(crate) struct Failure {
     /// Applies unless a caller that knows the operation gives better advice.
     default_advice: Option<Arc<String>>,
     for_maintainer: Option<Box<str>>,
-    attribute: Option<Box<AttributePath>>,
+    presentation: Option<Box<Presentation>>,
     /// The status of the error response.
     status: Option<u16>,
     rejection: Option<Arc<Rejection>>,
@@ -96,13 +99,6 @@ impl Failure {
     /// A failure that one attribute is to blame for.
     pub(crate) fn of_attribute(attribute: &'static str, text: impl Into<String>) -> Self {
         Self::new(text).at(AttributePath::root().attribute(attribute))
-    }
-
-    /// Reports the failure at an attribute.
-    #[must_use]
-    pub(crate) fn at(mut self, path: AttributePath) -> Self {
-        self.attribute = Some(Box::new(path));
-        self
     }
 
     #[must_use]
@@ -281,16 +277,6 @@ impl Failure {
         self.transient
     }
 
-    /// Adds an error under `summary`.
-    pub(crate) fn report(self, summary: impl Into<String>, diagnostics: &mut Diagnostics) {
-        let summary = self.summary.map_or_else(|| summary.into(), str::to_owned);
-        let detail = self.to_string();
-        match self.attribute {
-            Some(path) => diagnostics.attribute_error(*path, summary, detail),
-            None => diagnostics.error(summary, detail),
-        }
-    }
-
     /// Adds a sentence about what happened.
     #[must_use]
     pub(crate) fn and(mut self, sentence: &str) -> Self {
@@ -301,16 +287,15 @@ impl Failure {
     /// Starts the message with that of `earlier`, and takes its summary.
     #[must_use]
     pub(crate) fn after(mut self, earlier: &Self) -> Self {
-        self.text = format!("{} {}", earlier.cause(), self.text).into();
         self.summary = earlier.summary;
-        self
+        self.preceded_by(&earlier.cause())
     }
 
     /// Starts the message with the request that the failure prevented.
     #[must_use]
     pub(crate) fn unsent(mut self, request: &str) -> Self {
-        self.text = format!("{request} was not sent. {}", self.cause()).into();
-        self
+        self.text = self.cause().into();
+        self.preceded_by(&format!("{request} was not sent."))
     }
 
     /// Adds sentences that say what to do, in place of the default advice.

@@ -14,6 +14,7 @@ pub(crate) struct Rejection {
     /// The names of which a clause says nothing but that the request lacks them.
     demanded: BTreeSet<String>,
     reports_absence: bool,
+    reports_duplicate: bool,
 }
 
 /// The folded phrases by which a server refuses a property, whatever its value.
@@ -35,6 +36,10 @@ const LACKS: &str = "blank empty missing null present provided required specifie
 const FILLERS: &str = "a argument attribute be body but can cannot field fields is key may must not parameter \
     property should t the this value was";
 
+/// The folded phrases by which a server says that another object has a value.
+const DUPLICATES: &str = "alreadyexist existsalready alreadytaken alreadybeentaken alreadyinuse alreadyused \
+    alreadyregistered beunique notunique uniqueset uniqueconstraint duplicatekey duplicateentry";
+
 /// Ordinary words end with shorter names, as "invalid" does with `id`.
 const MIN_DISTINCTIVE_NAME: usize = 8;
 
@@ -44,6 +49,7 @@ pub(super) static NONE: Rejection = Rejection {
     refused: BTreeSet::new(),
     demanded: BTreeSet::new(),
     reports_absence: false,
+    reports_duplicate: false,
 };
 
 impl Rejection {
@@ -66,6 +72,9 @@ impl Rejection {
             reports_absence: WITH_ID
                 .iter()
                 .any(|phrase| explanation.contains(&fold(phrase))),
+            reports_duplicate: DUPLICATES
+                .split(' ')
+                .any(|phrase| explanation.contains(phrase)),
         }
     }
 
@@ -93,6 +102,11 @@ impl Rejection {
     /// Whether the response says that something does not exist.
     pub(crate) fn reports_absence(&self) -> bool {
         self.reports_absence
+    }
+
+    /// Whether the response says that an object with such values exists.
+    pub(crate) fn reports_duplicate(&self) -> bool {
+        self.reports_duplicate
     }
 }
 

@@ -171,7 +171,8 @@ impl RestResource {
             &binding.create,
         ];
         if let Some(addressing) = operations.into_iter().flatten().next() {
-            exchange = exchange.hiding_arguments(addressing, &values);
+            let [config, plan, prior] = values;
+            exchange = exchange.hiding_arguments(addressing, &[plan, config, prior]);
         }
         exchange
             .for_resource(self.declaration, self.private.clone())

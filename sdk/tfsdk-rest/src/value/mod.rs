@@ -2,7 +2,7 @@
 //!
 //! | Question | Modules |
 //! | --- | --- |
-//! | Where is a value? | `address` in a Terraform value; `pointer` and `selection` in JSON; `places` in both, at any depth |
+//! | Where is a value? | `address` in a Terraform value; `pointer` and `selection` in JSON; `places` in both, at any depth; `plan_order` for an element of a set |
 //! | How does a response become a value? | `decode`; `variant` for alternative schemas; `computed` for data sources; `undocumented` for the properties that no attribute covers |
 //! | What if the API has another shape than Terraform? | `projection`, `entries`, `wire_form` |
 //! | Where else do values come from? | `defaults`; `parse` for an import ID or the environment; `sample` for tracing attributes through a request |
@@ -27,6 +27,7 @@ pub(crate) mod pairing;
 mod parse;
 pub(crate) mod places;
 pub(crate) mod plain_text;
+mod plan_order;
 pub(crate) mod pointer;
 pub(crate) mod projection;
 mod respelling;
@@ -55,6 +56,7 @@ pub(crate) use equality::{
 };
 pub(crate) use pairing::{pair, resembles};
 pub(crate) use parse::{of_kind, typed};
+pub(crate) use plan_order::plan_order;
 pub(crate) use respelling::Resemblance;
 pub(crate) use secrets::holds_secrets;
 pub(crate) use variant::chosen;

@@ -10,7 +10,7 @@ use crate::failure::Failure;
 use crate::value::{View, at, declared, equal, equal_for, member, put};
 use crate::wire::request::argument;
 use crate::wire::response::{Decoded, decode, is_excluded};
-use tfsdk::Value;
+use tfsdk::{AttributePath, Value};
 
 /// The most objects that an error names.
 const MAX_NAMED: usize = 5;
@@ -46,12 +46,13 @@ struct Seen {
 impl Query<'_> {
     /// The only match, as the list shows it.
     pub(crate) async fn find(&self, exchange: &Exchange<'_>) -> Result<Value, Failure> {
-        match self.find_filtered(exchange).await {
+        let outcome = match self.find_filtered(exchange).await {
             Err(failure) if self.may_be_fault_of_filter(&failure) => {
                 Box::pin(self.find_unfiltered(exchange, failure)).await
             }
             outcome => outcome,
-        }
+        };
+        outcome.map_err(|failure| exchange.at_missing_parent(self.list, failure))
     }
 
     async fn find_filtered(&self, exchange: &Exchange<'_>) -> Result<Value, Failure> {
@@ -72,24 +73,28 @@ impl Query<'_> {
         elements: &Elements<'_>,
         mut seen: Seen,
     ) -> Result<Value, Failure> {
-        let (call, conditions) = (elements.call(), self.conditions());
+        let (call, conditions) = (elements.call(), self.conditions(exchange));
         let unread = elements
             .unread()
             .map_or_else(String::new, |why| format!(" {why}"));
         let (asker, input) = self.asker.words();
         match seen.count {
-            0 => Err(Failure::new(format!(
-                "{call} lists no object whose {conditions}.{unread} Check {input}."
-            ))
-            .missing(unread.is_empty())),
+            0 => {
+                let text = format!(
+                    "No object has {conditions}. {call} lists none.{unread} Check {input}."
+                );
+                Err(self
+                    .at_sought(Failure::new(text))
+                    .missing(unread.is_empty()))
+            }
             1 if unread.is_empty() => Ok(seen.matches.remove(0)),
             // Another match may be on a page that was not read.
             1 => Err(Failure::new(format!(
-                "{call} lists an object whose {conditions}, but the provider cannot confirm that it is the only \
-                 one.{unread} Narrow the search with {input}."
+                "An object has {conditions}, but the provider cannot confirm that it is the only one that {call} \
+                 lists.{unread} Narrow the search with {input}."
             ))),
             count => Err(Failure::new(format!(
-                "{call} lists {count} objects whose {conditions}, but {asker} requires exactly one. {}",
+                "Several objects have {conditions}, but {asker} requires exactly one. {call} lists {count} objects. {}",
                 self.describe_matches(exchange, &seen)
             ))),
         }
@@ -205,10 +210,24 @@ impl Query<'_> {
         self.sought.iter().chain(scope).copied()
     }
 
-    fn conditions(&self) -> String {
-        let names = Vec::from_iter(self.compared());
-        let verb = if names.len() == 1 { "is" } else { "are" };
-        format!("`{}` {verb} as given", names.join("` and `"))
+    /// Such as "this `tag` in this `event`".
+    fn conditions(&self, exchange: &Exchange<'_>) -> String {
+        let names: Vec<&str> = self.compared().collect();
+        let own = format!("this `{}`", names.join("` and `"));
+        match exchange.parents(self.list).as_slice() {
+            [] => own,
+            parents => format!("{own} in this `{}`", parents.join("` and `")),
+        }
+    }
+
+    /// Reports `failure` at the first argument that a data source searches by.
+    fn at_sought(&self, failure: Failure) -> Failure {
+        match (self.asker, self.sought.first()) {
+            (Asker::DataSource(_), Some(name)) => {
+                failure.at(AttributePath::root().attribute(*name))
+            }
+            _ => failure,
+        }
     }
 
     fn describe_matches(&self, exchange: &Exchange<'_>, seen: &Seen) -> String {

@@ -21,7 +21,7 @@ use crate::resource::concurrency::lock::{self, Lock};
 use crate::resource::identity::object_key::object_key;
 use crate::resource::lookup::in_list::{self, Listed, ListedId, Pages, Seen};
 use crate::resource::lookup::occupant;
-use crate::resource::{RestResource, absence, identity};
+use crate::resource::{RestResource, absence, identity, import};
 use crate::schema::is_valid;
 use crate::value::{at, declared, look_up, put};
 use crate::wire::response::Decoded;
@@ -256,8 +256,9 @@ async fn refuse_if_found(
     if let Some(found) = found {
         return Err(Failure::new(format!(
             "The object already exists{}, and creating it could overwrite it. Import it to \
-             manage it, or delete it first.",
-            identity::shown_ids(declaration, exchange, &as_state(declaration, plan, &found))
+             manage it, or delete it first.{}",
+            identity::shown_ids(declaration, exchange, &as_state(declaration, plan, &found)),
+            import::id_format(declaration)
         )));
     }
     Ok(vacant_or_namesake(declaration, exchange, plan).await)

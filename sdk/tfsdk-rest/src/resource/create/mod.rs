@@ -22,6 +22,7 @@
 //! | How is an existing object taken over? | `adopt` |
 //! | What does the first write of a singleton need from a read? | `singleton` |
 //! | When is the request sent again? | `send` |
+//! | What does the error advise if the API reports a duplicate? | `duplicate` |
 //! | Which objects may a create that failed with a timeout or a 5xx have left? | `orphans` |
 //! | What do the steps after the request share? | `creation` |
 //! | Where in the response are the new object, and its id? | `body`, `response` |
@@ -44,6 +45,7 @@ mod confirm;
 pub(crate) mod conflict;
 mod creation;
 mod dropped;
+mod duplicate;
 mod existing;
 mod find;
 mod id_errors;
@@ -60,7 +62,7 @@ use super::concurrency::lock;
 use super::side_effects::erased;
 use super::write::{self, Write};
 use super::{RestResource, absence};
-use crate::declaration::OnConflict;
+use crate::declaration::{OnConflict, Operation};
 use crate::exchange::ledger::{Entry, Outcome};
 use crate::exchange::{Accepted, Exchange, Refusal, Reply};
 use crate::failure::Failure;
@@ -123,7 +125,7 @@ pub(super) async fn create_object(
     )
     .await?;
     let Some(accepted) =
-        accepted_or_adopted(resource, &exchange, &request, reply, response).await?
+        accepted_or_adopted(resource, &exchange, create, &request, reply, response).await?
     else {
         return Ok(());
     };
@@ -199,6 +201,7 @@ async fn identify_and_complete(
 async fn accepted_or_adopted(
     resource: &RestResource,
     exchange: &Exchange<'_>,
+    create: &Operation,
     request: &CreateRequest<'_>,
     reply: Reply,
     response: &mut CreateResponse,
@@ -211,11 +214,12 @@ async fn accepted_or_adopted(
             {
                 return Ok(None);
             }
-            Err(failure.or_advise(
-                "If the object already exists, import it instead of creating it. Otherwise \
-                 resolve the conflict that the API reports, then apply again.",
-            ))
+            Err(duplicate::with_import_advice(resource.declaration, failure))
         }
+        Reply::Refused(failure, Refusal::Other | Refusal::Stale) => {
+            Err(duplicate::with_import_advice(resource.declaration, failure))
+        }
+        Reply::Gone(failure) => Err(exchange.at_missing_parent(create, failure)),
         reply => reply.accepted().map(Some),
     }
 }

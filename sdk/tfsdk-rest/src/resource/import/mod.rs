@@ -28,7 +28,7 @@ pub(crate) use id::parse_template;
 use super::identity::schema::copy_to_state;
 use super::identity::{self, evidence};
 use super::{RestResource, read, write};
-use crate::client::parameters;
+use crate::client::{Client, parameters};
 use crate::convergence::{Against, compare};
 use crate::declaration::{Operation, Presence, Resource};
 use crate::exchange::{Exchange, check_types};
@@ -109,16 +109,28 @@ fn fill_from_provider(resource: &RestResource, state: &mut Value) -> Result<(), 
         // none.
         if locates_object || !parameters::is_optional(source) {
             let only = std::slice::from_ref(default);
-            parameters::fill_needed(
-                resource.client()?,
-                declaration.attributes,
-                only,
-                state,
-                read_needs,
-            )?;
+            let client = resource.client()?;
+            parameters::fill_needed(client, declaration.attributes, only, state, |_| false)?;
+            if at(state, name).is_null() && read_needs(name) && !parameters::is_optional(source) {
+                return Err(lacking_part(declaration, client, name, source));
+            }
         }
     }
     Ok(())
+}
+
+/// The error for an import that lacks the attribute `name`. An import cannot see the resource block, which may set it.
+fn lacking_part(declaration: &Resource, client: &Client, name: &str, source: &str) -> Failure {
+    let default = client.parameters().how_to_set_default(source);
+    if !identity::schema::names_in(declaration.binding.import_id).any(|part| part == name) {
+        return Failure::new(format!(
+            "The import needs `{name}`. To supply it, {default}."
+        ));
+    }
+    Failure::new(format!(
+        "The import ID lacks `{name}`.{} Add that part, or {default}.",
+        id_format(declaration)
+    ))
 }
 
 /// Stores the id as the API spells it, where the import ID was a URL, or a name that a rename would break. For example,
@@ -181,6 +193,25 @@ pub(super) fn import_advice(resource: &RestResource) -> Option<String> {
         lookup_advice::lookup_advice(resource)
             .map_or_else(String::new, |advice| format!(" {advice}"))
     ))
+}
+
+/// Continues "import it" with the format of the ID. Empty for a singleton, which takes any.
+pub(super) fn with_id_format(declaration: &Resource) -> String {
+    match declaration.binding.import_id {
+        "" => String::new(),
+        template => format!(" with the ID `{}`", id::placeholders(template)),
+    }
+}
+
+/// The same as a sentence, with a leading space.
+pub(super) fn id_format(declaration: &Resource) -> String {
+    match declaration.binding.import_id {
+        "" => String::new(),
+        template => format!(
+            " The import ID has the format `{}`.",
+            id::placeholders(template)
+        ),
+    }
 }
 
 /// The end of a sentence that advises an import, such as `: the import ID is "7"`. Empty if no object has an import ID

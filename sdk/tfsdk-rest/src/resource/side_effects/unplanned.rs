@@ -17,10 +17,10 @@ use crate::failure::{Failure, Warning};
 use crate::resource::preserve::before;
 use crate::resource::state::settle::Written;
 use crate::resource::{RestResource, write};
-use crate::value::{member, put};
+use crate::value::{member, pointer, put};
 use crate::wire::request::{Phase, View};
 use std::collections::BTreeSet;
-use tfsdk::{Diagnostics, Value};
+use tfsdk::{AttributePath, Diagnostics, Step, Value};
 
 /// The arguments that the read before an accepted create or update had, and that `after` has lost against the plan.
 pub(crate) fn lost_arguments(written: Written<'_>, after: &Value) -> Unplanned {
@@ -116,7 +116,7 @@ pub(crate) fn report_each(
     diagnostics: &mut Diagnostics,
 ) {
     for address in lost {
-        let address = exchange.shown_text(&address);
+        let address = exchange.shown_text(&as_in_hcl(&address));
         let address = address.as_str();
         let mut failure = Failure::new(format!(
             "For `{address}`, the API returned another value after the write than before it. If the earlier value \
@@ -136,4 +136,18 @@ pub(crate) fn report_each(
         }
         exchange.report_wrong_result(summary, failure, diagnostics);
     }
+}
+
+/// `users[1].name` for the path `users/1/name`. An address stays as it is.
+fn as_in_hcl(path: &str) -> String {
+    if !path.contains('/') || path.contains('[') {
+        return path.to_owned();
+    }
+    let step = |name: &str| match name.parse() {
+        Ok(index) => Step::Index(index),
+        Err(_) if name == "*" => Step::Element(Value::Null),
+        Err(_) => Step::Attribute(pointer::unescape(name)),
+    };
+    let path: AttributePath = path.split('/').map(step).collect();
+    path.to_string()
 }

@@ -174,7 +174,8 @@ async fn deleting_what_is_gone_is_done() {
     let errors = text(&front.delete(&prior).await);
     assert_eq!(
         errors,
-        "Cannot delete kiosk_drink: DELETE /stands/n/drinks/7 returned 409 Conflict: in \
+        "Cannot delete kiosk_drink: The API refused the deletion. \
+         DELETE /stands/n/drinks/7 returned 409 Conflict: in \
          use.\n\nThe object seems to be in use. If another resource refers to it, remove that reference \
          in a separate apply first, for example with `-target`. To do both in one apply, or to replace \
          the object, first apply `lifecycle { create_before_destroy = true }` to this resource. If an \

@@ -28,7 +28,7 @@ async fn an_object_is_recorded_although_reading_fails() {
     assert_eq!(id(&response), Some(&7.into()));
     assert_eq!(
         text(&response.diagnostics),
-        "Cannot create kiosk_drink: GET /stands/n/drinks/7 returned 500 Internal Server Error: \
+        "Cannot create kiosk_drink: The API failed. GET /stands/n/drinks/7 returned 500 Internal Server Error: \
          boom. The resource is saved as tainted, so the next apply replaces it. If the object \
          turns out to be healthy, run `terraform untaint` to keep it.\n\nRun \
          Terraform again later. If the error persists, contact the API's operator."
@@ -146,7 +146,8 @@ async fn refusals_name_what_to_set_and_no_secrets() {
         .await;
     assert_eq!(
         text(&response.diagnostics),
-        "Cannot create kiosk_drink: POST /stands/n/drinks returned 401 Unauthorized: Bearer \
+        "Cannot create kiosk_drink: The API did not accept the credentials. \
+         POST /stands/n/drinks returned 401 Unauthorized: Bearer \
          (sensitive) and (sensitive) are wrong. The request used `token` in the provider \
          block. Check that the credentials are correct and still valid."
     );
@@ -160,7 +161,8 @@ async fn a_missing_token_is_not_a_wrong_one() {
     front.resource = RestResourceType::new(&BY_PATCH).resource(Some(nobody));
     assert_eq!(
         text(&tea(&front).await.diagnostics),
-        "Cannot create kiosk_drink: POST /stands/n/drinks returned 401 Unauthorized. No \
+        "Cannot create kiosk_drink: The API did not accept the credentials. \
+         POST /stands/n/drinks returned 401 Unauthorized. No \
          credentials are configured: set `token` in the provider block (or the \
          environment variable TFSDK_REST_TEST_TOKEN)."
     );

@@ -97,9 +97,8 @@ async fn a_refused_update_changes_nothing() {
     assert_eq!(response.state, prior(&front));
     assert_eq!(
         text(&response.diagnostics),
-        "Cannot update kiosk_drink: PATCH /stands/n/drinks/7 returned 422 Unprocessable Entity: \
-         name: too bitter.\n\nCorrect `name` in the configuration. If the configuration is valid, \
-         report this to the provider's maintainer."
+        "Cannot update kiosk_drink: The API rejected `name`: too bitter. PATCH /stands/n/drinks/7 \
+         returned 422 Unprocessable Entity.\n\nCorrect `name` in the configuration."
     );
     let path = response.diagnostics.iter().find_map(|one| one.path.clone());
     assert_eq!(path, Some(tfsdk::AttributePath::root().attribute("name")));

@@ -1,19 +1,20 @@
 //! Hides configured values in the text that a diagnostic quotes from a server. Terraform does not tell a provider which
-//! values users have marked as sensitive, so each is replaced by the name of its attribute:
+//! values users have marked as sensitive, so each is replaced by its place:
 //!
 //! ```text
-//! "kq83vz51" is too long    ->    "(value of `text`)" is too long
+//! "kq83vz51" is too long    ->    "(value of `lines[2].text`)" is too long
 //! ```
 //!
 //! Ids, members of an enum and very short values stay, or messages would be useless.
 
-use super::{MASK, Secrets, Shown};
+use super::{MASK, Secrets, Shown, is_sensitive};
 use crate::declaration::{Attribute, Kind};
 use crate::value::equality::json_text;
-use crate::value::{elements, embedded, enum_members, member};
-use std::collections::{BTreeMap, BTreeSet};
+use crate::value::{embedded, enum_members, member, plan_order};
+use std::collections::BTreeMap;
+use std::ops::Range;
 use std::sync::Arc;
-use tfsdk::Value;
+use tfsdk::{AttributePath, Step, Value};
 
 /// A shorter value occurs in any text by chance.
 const SHORTEST: usize = 4;
@@ -30,41 +31,70 @@ const LONGEST: usize = 1000;
 /// The length from which a single word is no name, and may be a token.
 const SHORTEST_TOKEN: usize = 16;
 
-/// The configured texts, by their top-level attribute.
+/// The places of each configured text, which is in lower case.
+type Texts = BTreeMap<String, Vec<AttributePath>>;
+
 #[derive(Clone, Default)]
-pub(crate) struct Configured(Arc<BTreeMap<&'static str, BTreeSet<String>>>);
+pub(crate) struct Configured(Arc<Texts>);
 
 impl Configured {
-    /// The values of the arguments in `objects`, except those of the attributes in `ids`.
+    /// The values of the arguments in `objects`, except those of the attributes in `ids`. Only the first value of an
+    /// attribute gives exact places, since the others may have other indexes.
     pub(crate) fn of(attributes: &'static [Attribute], objects: &[&Value], ids: &[&str]) -> Self {
-        let mut all = BTreeMap::new();
+        let mut collector = Collector::default();
         for attribute in attributes.iter().filter(|one| !ids.contains(&one.name)) {
-            let mut texts = BTreeSet::new();
+            collector.path = AttributePath::root().attribute(attribute.name);
             let mut collected = &Value::Null;
-            for value in objects.iter().map(|object| member(object, attribute.name)) {
-                collect_news(attribute, value, collected, &mut texts);
+            let objects = objects.iter().filter(|object| !object.is_null());
+            for (version, object) in objects.enumerate() {
+                let value = member(object, attribute.name);
+                collector.is_exact = version == 0;
+                collector.add_news(attribute, value, collected);
                 collected = value;
             }
-            texts.retain(|text| !is_id_or_name(attributes, objects, ids, text));
-            if !texts.is_empty() {
-                all.insert(attribute.name, texts);
-            }
         }
-        Self(Arc::new(all))
+        let mut texts = collector.texts;
+        texts.retain(|text, _| !is_id_or_name(attributes, objects, ids, text));
+        Self(Arc::new(texts))
     }
 
-    fn hide(&self, text: &str, counts: impl Fn(&str) -> bool) -> String {
-        let mut text = text.to_owned();
-        for (name, values) in self.0.iter() {
-            let label = format!("(value of `{name}`)");
-            // The longest first, since a value may contain another.
-            let mut values = Vec::from_iter(values.iter().filter(|value| counts(value)));
-            values.sort_by_key(|value| std::cmp::Reverse(value.len()));
-            for value in values {
-                text = replace(&text, value, &label);
+    /// Names a value that is in several places by the one in `near`, or else by the first.
+    fn hide(&self, text: &str, near: &AttributePath, counts: impl Fn(&str) -> bool) -> String {
+        let (mut hidden, mut copied) = (String::new(), 0);
+        for (range, places) in self.quoted(text, counts) {
+            let place = places.iter().find(|place| place.starts_with(near));
+            hidden += &text[copied..range.start];
+            hidden += &format!("(value of `{}`)", place.or(places.first()).unwrap_or(near));
+            copied = range.end;
+        }
+        hidden + &text[copied..]
+    }
+
+    /// The parts of `text` that quote values, in order, each with the value's places. Parts that overlap become one.
+    fn quoted(
+        &self,
+        text: &str,
+        counts: impl Fn(&str) -> bool,
+    ) -> Vec<(Range<usize>, &[AttributePath])> {
+        let lower = text.to_ascii_lowercase();
+        let mut all: Vec<(Range<usize>, &[AttributePath])> = Vec::new();
+        for (value, places) in self.0.iter().filter(|(value, _)| counts(value)) {
+            all.extend(
+                occurrences(&lower, value)
+                    .into_iter()
+                    .map(|range| (range, places.as_slice())),
+            );
+        }
+        // The longest first, since a value may start with another.
+        all.sort_by_key(|(range, _)| (range.start, std::cmp::Reverse(range.end)));
+        let mut merged: Vec<(Range<usize>, &[AttributePath])> = Vec::new();
+        for (range, places) in all {
+            match merged.last_mut() {
+                Some((last, _)) if range.start < last.end => last.end = last.end.max(range.end),
+                _ => merged.push((range, places)),
             }
         }
-        text
+        merged
     }
 }
 
@@ -75,14 +105,35 @@ impl Secrets {
 
     /// `text` without the configured values.
     pub(crate) fn without_configured(&self, text: Shown) -> Shown {
-        Shown(self.configured.hide(text.as_str(), |_| true))
+        self.without_configured_near(text, &AttributePath::root())
+    }
+
+    /// The same for a text about the argument `near`.
+    pub(crate) fn without_configured_near(&self, text: Shown, near: &AttributePath) -> Shown {
+        Shown(self.configured.hide(text.as_str(), near, |_| true))
+    }
+
+    /// The place of the value that `text` quotes from `outer`. `None` if there are none or several.
+    pub(crate) fn only_quoted_place(
+        &self,
+        text: &str,
+        outer: &AttributePath,
+    ) -> Option<AttributePath> {
+        let text = self.shown(text, LONGEST);
+        let quoted = self.configured.quoted(text.as_str(), |_| true);
+        let mut places = quoted
+            .into_iter()
+            .flat_map(|(_, places)| places)
+            .filter(|place| place.starts_with(outer));
+        let first = places.next()?;
+        places.all(|place| place == first).then(|| first.clone())
     }
 
     /// `text` without those that may be tokens. This is for a path or the key of an element, whose other values are ids.
     pub(crate) fn without_configured_tokens(&self, text: &str) -> String {
         let is_of_word = |sign: char| sign.is_ascii_alphanumeric() || sign == '_';
         let is_token = |value: &str| value.len() >= SHORTEST_TOKEN && value.chars().all(is_of_word);
-        self.configured.hide(text, is_token)
+        self.configured.hide(text, &AttributePath::root(), is_token)
     }
 }
 
@@ -94,102 +145,141 @@ fn is_id_or_name(attributes: &[Attribute], objects: &[&Value], ids: &[&str], tex
     attributes.iter().any(|one| one.name == text) || objects.iter().any(has_id)
 }
 
-/// Skips what `collected` has too: the configuration, the plan and the state of a long list differ in few elements.
-fn collect_news(
-    attribute: &Attribute,
-    value: &Value,
-    collected: &Value,
-    texts: &mut BTreeSet<String>,
-) {
-    match (value, collected) {
-        (Value::List(own), Value::List(known)) => {
-            let news = own
-                .iter()
-                .enumerate()
-                .filter(|(index, one)| known.get(*index) != Some(one));
-            let news = Value::List(news.map(|(_, one)| one.clone()).collect());
-            collect_attribute(attribute, &news, texts);
+#[derive(Default)]
+struct Collector {
+    texts: Texts,
+    path: AttributePath,
+    /// Whether `path` follows the walk. It stops at a sensitive attribute, whose keys are secret.
+    is_exact: bool,
+    is_sensitive: bool,
+}
+
+impl Collector {
+    /// Skips what `collected` has too: the configuration, the plan and the state of a long list differ in few elements.
+    fn add_news(&mut self, attribute: &Attribute, value: &Value, collected: &Value) {
+        match (value, collected) {
+            (Value::List(own), Value::List(known)) => {
+                let news = own
+                    .iter()
+                    .enumerate()
+                    .filter(|(index, element)| known.get(*index) != Some(element));
+                let news = Value::List(news.map(|(_, element)| element.clone()).collect());
+                self.add_attribute(attribute, &news);
+            }
+            _ if value == collected => {}
+            _ => self.add_attribute(attribute, value),
         }
-        _ if value == collected => {}
-        _ => collect_attribute(attribute, value, texts),
     }
-}
 
-fn collect_attribute(attribute: &Attribute, value: &Value, texts: &mut BTreeSet<String>) {
-    if attribute.is_argument() && enum_members(attribute).is_empty() {
-        collect(&attribute.kind, value, texts);
+    fn add_attribute(&mut self, attribute: &Attribute, value: &Value) {
+        if !attribute.is_argument() || !enum_members(attribute).is_empty() {
+            return;
+        }
+        let outer = (self.is_exact, self.is_sensitive);
+        self.is_sensitive |= is_sensitive(attribute);
+        self.is_exact &= !self.is_sensitive;
+        self.add_value(&attribute.kind, value);
+        (self.is_exact, self.is_sensitive) = outer;
     }
-}
 
-fn collect(kind: &Kind, value: &Value, texts: &mut BTreeSet<String>) {
-    let inner = kind.element().unwrap_or(kind);
-    match (kind, value.undynamic()) {
-        (Kind::Object(members), object) => {
-            for one in *members {
-                collect_attribute(one, member(object, one.name), texts);
+    fn add_value(&mut self, kind: &Kind, value: &Value) {
+        let inner = kind.element().unwrap_or(kind);
+        match (kind, value.undynamic()) {
+            (_, Value::Null) => {}
+            (Kind::Object(members), object) => {
+                for attribute in *members {
+                    let step = Step::Attribute(attribute.name.to_owned());
+                    self.below(step, |this| {
+                        this.add_attribute(attribute, member(object, attribute.name))
+                    });
+                }
+            }
+            (_, Value::Map(entries) | Value::Object(entries)) => {
+                for (key, entry) in entries {
+                    self.add_key(key);
+                    self.below(Step::Key(key.clone()), |this| this.add_value(inner, entry));
+                }
+            }
+            (_, Value::String(text)) => self.add_parts(text),
+            (_, Value::Number(number)) => self.add(&number.to_string()),
+            (_, collection) => {
+                for (index, element) in (0..).zip(plan_order(collection)) {
+                    self.below(Step::Index(index), |this| this.add_value(inner, element));
+                }
             }
         }
-        (_, Value::Map(entries) | Value::Object(entries)) => {
-            entries.values().for_each(|one| collect(inner, one, texts));
+    }
+
+    fn below(&mut self, step: Step, add: impl FnOnce(&mut Self)) {
+        if !self.is_exact {
+            return add(self);
         }
-        (_, Value::String(text)) => collect_text(text, texts),
-        (_, Value::Number(number)) => add(&number.to_string(), texts),
-        (_, list) => (elements(list).iter()).for_each(|one| collect(inner, one, texts)),
+        self.path.push(step);
+        add(self);
+        self.path.pop();
     }
-}
 
-/// A server may quote one string of a JSON document, or one line of a file.
-fn collect_text(text: &str, texts: &mut BTreeSet<String>) {
-    const MOST_LINES: usize = 200;
-    match json_text::parse_document(text) {
-        Some(document) => embedded::walk("", &document, &mut |_, part| {
-            add(part.as_str().unwrap_or_default(), texts);
-        }),
-        None => (text.lines().take(MOST_LINES)).for_each(|line| add(line, texts)),
+    /// A server may quote one string of a JSON document, or one line of a file.
+    fn add_parts(&mut self, text: &str) {
+        const MOST_LINES: usize = 200;
+        match json_text::parse_document(text) {
+            Some(document) => embedded::walk("", &document, &mut |key, part| {
+                self.add_key(key);
+                self.add(part.as_str().unwrap_or_default());
+            }),
+            None => (text.lines().take(MOST_LINES)).for_each(|line| self.add(line)),
+        }
     }
-}
 
-/// Messages have each run of white space as one space.
-fn add(text: &str, texts: &mut BTreeSet<String>) {
-    let end = text
-        .char_indices()
-        .nth(LONGEST)
-        .map_or(text.len(), |(end, _)| end);
-    let mut text = Vec::from_iter(text[..end].split_whitespace()).join(" ");
-    if text.len() >= SHORTEST && !MASK.contains(&text) && text != "value" {
+    fn add_key(&mut self, key: &str) {
+        if self.is_sensitive {
+            self.add(key);
+        }
+    }
+
+    /// Messages have each run of white space as one space.
+    fn add(&mut self, text: &str) {
+        let end = text
+            .char_indices()
+            .nth(LONGEST)
+            .map_or(text.len(), |(end, _)| end);
+        let mut text = Vec::from_iter(text[..end].split_whitespace()).join(" ");
+        if text.len() < SHORTEST || MASK.contains(&text) || text == "value" {
+            return;
+        }
         text.make_ascii_lowercase();
-        texts.insert(text);
+        let places = self.texts.entry(text).or_default();
+        if self.is_exact || places.is_empty() {
+            places.push(self.path.clone());
+        }
     }
 }
 
-/// Replaces `value`, which is in lower case, in any case and also percent-encoded.
-fn replace(text: &str, value: &str, label: &str) -> String {
+/// Where `text` has `value`, also percent-encoded. Both are in lower case.
+fn occurrences(text: &str, value: &str) -> Vec<Range<usize>> {
     let encoded = percent_encoding::utf8_percent_encode(value, super::UNRESERVED).to_string();
-    let text = replace_spelling(text, value, label);
-    match encoded == value {
-        true => text,
-        false => replace_spelling(&text, &encoded.to_ascii_lowercase(), label),
+    let mut found = occurrences_as_spelled(text, value);
+    if encoded != value {
+        found.extend(occurrences_as_spelled(text, &encoded.to_ascii_lowercase()));
     }
+    found
 }
 
-fn replace_spelling(text: &str, value: &str, label: &str) -> String {
-    let lower = text.to_ascii_lowercase();
-    let start = String::from_iter(value.chars().take(SHORTEST_START));
-    let (mut result, mut copied) = (String::new(), 0);
-    for (at, _) in lower.match_indices(&start) {
-        let pairs = lower[at..].chars().zip(value.chars());
+fn occurrences_as_spelled(text: &str, value: &str) -> Vec<Range<usize>> {
+    let start: String = value.chars().take(SHORTEST_START).collect();
+    let mut found = Vec::new();
+    for (at, _) in text.match_indices(&start) {
+        let pairs = text[at..].chars().zip(value.chars());
         let common = pairs.take_while(|(found, wanted)| found == wanted);
         let end = at + common.map(|(sign, _)| sign.len_utf8()).sum::<usize>();
         let is_of_word = |sign: char| sign.is_alphanumeric() || matches!(sign, '_' | '`');
-        let is_in_word = lower[..at].ends_with(is_of_word) || lower[end..].starts_with(is_of_word);
-        let is_quoted = lower[..at].ends_with('`') && lower[end..].starts_with('`');
-        if at >= copied && (value.len() >= SHORTEST_PART || is_quoted || !is_in_word) {
-            result += &text[copied..at];
-            result += label;
-            copied = end;
+        let is_in_word = text[..at].ends_with(is_of_word) || text[end..].starts_with(is_of_word);
+        let is_quoted = text[..at].ends_with('`') && text[end..].starts_with('`');
+        if value.len() >= SHORTEST_PART || is_quoted || !is_in_word {
+            found.push(at..end);
         }
     }
-    result + &text[copied..]
+    found
 }
 
 #[cfg(test)]
@@ -202,11 +292,15 @@ mod tests {
 
     fn hidden(text: &str, message: &str) -> String {
         let object = Value::object([("name", "north".into()), ("text", text.into())]);
-        Configured::of(&ATTRIBUTES, &[&object], &["name"]).hide(message, |_| true)
+        Configured::of(&ATTRIBUTES, &[&object], &["name"]).hide(
+            message,
+            &AttributePath::root(),
+            |_| true,
+        )
     }
 
     #[test]
-    fn an_echo_is_replaced_by_the_name_of_its_attribute() {
+    fn an_echo_is_replaced_by_its_place() {
         for (text, echo) in [
             ("hunter2", "HUNTER2"),
             ("kq83vz51mw07xr29hd64pb18tn", "kq83vz51mw07xr29"),
@@ -233,9 +327,15 @@ mod tests {
             &tags(&["north", "east"]),
             &tags(&["north", "west", "south"]),
         ];
-        let message =
-            Configured::of(&LISTED, &versions, &[]).hide("north east west south", |_| true);
-        assert_eq!(message, ["(value of `tags`)"; 4].join(" "));
+        let message = Configured::of(&LISTED, &versions, &[]).hide(
+            "north east west south",
+            &AttributePath::root(),
+            |_| true,
+        );
+        assert_eq!(
+            message,
+            "(value of `tags[0]`) (value of `tags[1]`) (value of `tags`) (value of `tags`)"
+        );
     }
 
     #[test]

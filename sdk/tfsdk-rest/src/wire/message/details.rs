@@ -17,7 +17,7 @@ const VAGUE: &str = "a an bad be been complete completed conflict could entity e
 /// Members that repeat the request, which may have secrets that the provider does not know as such.
 const ECHOES: &str = "args arguments body headers input parameters params payload query rejectedvalue request value values";
 
-pub(super) fn is_vague(text: &str) -> bool {
+pub(crate) fn is_vague(text: &str) -> bool {
     let mut words = text.split(|sign: char| !sign.is_alphabetic());
     words.all(|word| word.is_empty() || has(VAGUE, &word.to_lowercase()))
 }
@@ -53,8 +53,7 @@ fn collect<'a>(json: &'a Json, depth: usize, texts: &mut Vec<&'a str>) {
         Json::Array(all) => all.iter().for_each(|one| collect(one, depth + 1, texts)),
         Json::Object(members) => {
             for (name, member) in members {
-                let name = fold(name);
-                if !has(ECHOES, &name) && !name.contains("stack") && !name.contains("trace") {
+                if !is_echo(name) {
                     collect(member, depth + 1, texts);
                 }
             }
@@ -63,8 +62,14 @@ fn collect<'a>(json: &'a Json, depth: usize, texts: &mut Vec<&'a str>) {
     }
 }
 
+/// Whether the member `name` repeats the request, or has a stack trace.
+pub(super) fn is_echo(name: &str) -> bool {
+    let name = fold(name);
+    has(ECHOES, &name) || name.contains("stack") || name.contains("trace")
+}
+
 /// Unlike a date, a request line or a key, it is mostly words. Some scripts have no spaces.
-fn is_sentence(text: &str) -> bool {
+pub(super) fn is_sentence(text: &str) -> bool {
     let is_word = |word: &&str| {
         let letters = word.trim_matches(|sign: char| !sign.is_alphanumeric());
         let is_letter = |sign: char| sign.is_alphabetic() || sign == '\'';

@@ -1,9 +1,15 @@
 //! Extracts the server's message from an error response, in the formats that APIs use.
+//!
+//! `details` finds the reasons beside it, `fields` the errors about single properties, and `prose` the properties that a
+//! sentence names.
 
 mod details;
 mod fields;
+mod prose;
 
-pub(crate) use fields::fields;
+pub(crate) use details::is_vague;
+pub(crate) use fields::{FieldError, fields};
+pub(crate) use prose::named_in;
 
 use super::redaction;
 use crate::value::secrets::{Ending, Secrets, Shown};
@@ -55,10 +61,8 @@ pub(crate) fn with_details(
     let said = of_server(content_type, body, ending, secrets)?;
     let text = decode_lossy(body);
     let more = match Json::parse(&text) {
-        Ok(mut json) if in_body(&json).is_some() => {
-            mask(&mut json, secrets);
-            redaction::mask_by_name(&mut json, secrets);
-            details::further_reasons(said.as_str(), &json).join("; ")
+        Ok(json) if in_body(&json).is_some() => {
+            reasons_beside(said.as_str(), json, secrets).join("; ")
         }
         Ok(_) => String::new(),
         Err(_) => {
@@ -76,6 +80,14 @@ pub(crate) fn with_details(
         true => said,
         false => secrets.shown(&format!("{said} ({more})"), TOTAL_LIMIT),
     })
+}
+
+/// The reasons in `body` that `message` lacks, without secrets.
+pub(crate) fn reasons_beside(message: &str, mut body: Json, secrets: &Secrets) -> Vec<String> {
+    mask(&mut body, secrets);
+    redaction::mask_by_name(&mut body, secrets);
+    let reasons = details::further_reasons(message, &body);
+    reasons.into_iter().map(str::to_owned).collect()
 }
 
 fn mask(json: &mut Json, secrets: &Secrets) {

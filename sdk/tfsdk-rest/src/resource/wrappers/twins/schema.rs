@@ -169,6 +169,11 @@ pub(super) fn pointing_at_twins(diagnostics: Diagnostics, config: &Value) -> Dia
         {
             let twin = holder.attribute(twin::name(name));
             if config.get(&twin).is_some_and(|value| !value.is_null()) {
+                if !diagnostic.detail.contains(&twin::name(name)) {
+                    diagnostic.detail = diagnostic
+                        .detail
+                        .replace(&format!("`{path}`"), &format!("`{twin}`"));
+                }
                 diagnostic.path = Some(twin);
             }
         }
