@@ -4,7 +4,7 @@ use super::corrections::Corrections;
 use super::max_depth::Recursions;
 use super::relocated::Path;
 use crate::lower::decided;
-use crate::mapping::{AttributeMapping, Variants};
+use crate::mapping::{AttributeMapping, Typed, Variants};
 use crate::model::Presence;
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
@@ -98,7 +98,7 @@ impl TreeOverrides {
             ),
             (
                 &mut self.converted,
-                has_conversion || entry.stated_type().is_some(),
+                has_conversion || describes_whole_property(entry),
             ),
         ] {
             if applies {
@@ -121,6 +121,18 @@ impl TreeOverrides {
         self.depths
             .extend(entry.max_depth.map(|depth| (address(), depth)));
     }
+}
+
+/// Whether the entry's `type` describes the whole property, also where inference reads only a part. Beside a `to` alone, a
+/// type of scalars does not: `editors: {to: editors, type: set(integer)}` still reads `editors.*.id`.
+fn describes_whole_property(entry: &AttributeMapping) -> bool {
+    let has_scalars = matches!(
+        entry.of,
+        Some(Typed::Text | Typed::Single(_) | Typed::Many(_, Some(_)))
+    );
+    let leaves_read = entry.to.is_some() && entry.from.is_none() && !entry.is_undocumented();
+    let keeps_read = has_scalars && leaves_read && decided::keeps_inferred(entry);
+    entry.stated_type().is_some() && !keeps_read
 }
 
 /// What a line means for the resource whose list is being lowered.
