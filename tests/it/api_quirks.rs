@@ -21,6 +21,7 @@ mod lookups;
 mod parts;
 mod rules;
 mod several_requests;
+mod statements;
 mod subsets;
 mod unknown;
 pub(crate) mod widgets;
