@@ -1,7 +1,8 @@
 //! Answers a command about a few resources of a large document without lowering all types.
 //!
 //! The resources are lowered alone, to learn which operations are near them. Then all passes run on their *vicinity*: the
-//! types that use those operations. If that gives an error, the caller lowers everything, so errors never depend on it.
+//! types that use those operations, or that they may refer to. If that gives an error, the caller lowers everything, so
+//! errors never depend on it.
 
 use crate::diagnostic::Sink;
 use crate::lower::{self, Part, Proposed, Vicinity};
@@ -54,6 +55,7 @@ pub(crate) fn lower_vicinity(
     let vicinity = Vicinity {
         subjects: subjects.iter().map(|name| (*name).to_owned()).collect(),
         operations: near(api, &alone),
+        mentions: lower::references::Mentions::of(api, &alone),
         left_out: Default::default(),
     };
 

@@ -64,6 +64,9 @@ pub fn load(
         lower::keep_locked_meanings(&mut mapping, previous);
         lower::restore_path_parameters(&mut api, &mapping, previous);
     }
+    let mapping_file = api.sources.file(inputs.mapping.unwrap_or(inputs.document));
+    mapping.overridden_references =
+        mapping::overridden_references(&mapping_file.path, inputs.lock.folder(), &name);
     api.envelope = lower::default_envelope(&api, &mapping, sink);
     let updates_all = inputs.lock.updates.iter().any(String::is_empty);
     let locked = previous.filter(|_| !updates_all);

@@ -251,7 +251,7 @@ pub fn analyse_again(
             model.resources.extend(part.resources);
             model.data_sources.extend(part.data_sources);
             // The part lacks the types that it refers to.
-            lower::pages::add_references(&api, &mut model, type_name);
+            lower::references::renew(&api, &mut model, type_name);
             let lock = (inputs.lock.previous(), &inputs.lock.updates[..]);
             lower::cascades::add(&api, &mapping, lock, &mut model, sink);
             (model, known)
@@ -264,11 +264,4 @@ pub fn analyse_again(
     analysis.inputs = inputs.clone();
     analysis.warned = warned;
     Some(analysis)
-}
-
-/// Adds the references that the schemas show, which a model has only if it has pages. The live test always needs them.
-#[doc(hidden)]
-pub fn with_references(mut analysis: report::Analysis) -> report::Analysis {
-    lower::pages::add_unpublished_references(&analysis.api, &mut analysis.model);
-    analysis
 }

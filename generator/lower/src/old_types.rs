@@ -84,6 +84,7 @@ impl OldTypes {
                 || others.contains(&true)
                 || name == Page::INDEX
         });
+        crate::lower::references::decide(model);
         for entry in moves.iter().filter(|one| !movable.contains(&&one.value)) {
             let message = format!(
                 "`{}` is not a data source, ephemeral resource or action that both providers have",

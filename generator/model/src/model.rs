@@ -66,7 +66,7 @@ mod path_parameter;
 mod placeholders;
 mod precondition;
 mod reasons;
-mod reference;
+pub mod reference;
 mod refresh;
 mod refused;
 mod reset;

@@ -3,9 +3,9 @@
 
 use super::expression::{Expression, Members};
 use super::object::Imported;
-use crate::model::{Attribute, Kind, PlanRule, Presence, Provider};
+use crate::model::reference::{TypeNames, key_attribute, type_argument};
+use crate::model::{Attribute, Kind, PlanRule, Presence, Provider, ReferenceEvidence as Evidence};
 use crate::view::hcl::quoted;
-use crate::view::{Evidence, References, key_attribute};
 use std::collections::{BTreeMap, BTreeSet};
 use tfsdk_testing::Value;
 
@@ -45,9 +45,7 @@ pub fn link(model: &Provider, objects: &mut [Imported]) {
 struct Linker<'a> {
     model: &'a Provider,
     objects: &'a [Imported],
-    finder: References<'a>,
-    /// What the finder says of an argument, by its type and address.
-    targets: BTreeMap<(&'a str, String), Option<(Key<'a>, Evidence)>>,
+    type_names: TypeNames<'a>,
     /// The targets of the ids being visited whose type a sibling names, by address.
     pairs: BTreeMap<String, Option<Key<'a>>>,
     indexes: BTreeMap<Key<'a>, Index>,
@@ -93,8 +91,7 @@ impl<'a> Linker<'a> {
         Self {
             model,
             objects,
-            finder: References::new(model),
-            targets: BTreeMap::new(),
+            type_names: TypeNames::new(model),
             pairs: BTreeMap::new(),
             indexes: BTreeMap::new(),
             distinctive,
@@ -108,14 +105,14 @@ impl<'a> Linker<'a> {
         let attributes = &model.resources[&self.objects[owner].type_name].attributes;
         for (name, _) in members {
             let address = format!("{prefix}{name}");
-            let target = References::type_argument(attributes, &address).and_then(|sibling| {
+            let target = type_argument(attributes, &address).and_then(|sibling| {
                 let own = sibling.strip_prefix(prefix)?;
                 let kind = match members.iter().find(|(name, _)| name == own) {
                     Some((_, kind)) => kind.value().as_str()?.to_owned(),
                     // The configuration leaves out a default.
                     None => text(&self.objects[owner].state, &sibling)?,
                 };
-                let type_name = self.finder.named_type(&kind)?;
+                let type_name = self.type_names.find(&kind)?;
                 let key = key_attribute(
                     &model.resources[type_name],
                     "id",
@@ -160,6 +157,9 @@ impl<'a> Linker<'a> {
     }
 
     fn reference(&mut self, owner: usize, address: &str, literal: &str) -> Option<String> {
+        if self.model.resources[&self.objects[owner].type_name].denies_reference(address) {
+            return None;
+        }
         let found = self.found(owner, address, literal);
         let (at, key) = found.or_else(|| sole(self.distinctive.get(literal)?.iter().copied()))?;
         let target = &self.objects[at];
@@ -177,12 +177,13 @@ impl<'a> Linker<'a> {
         ))
     }
 
-    /// The one object of the finder's target type that has the value, and no other parent than the owner.
+    /// The one object of the reference's target type that has the value, and no other parent than the owner.
     fn found(&mut self, owner: usize, address: &str, literal: &str) -> Option<(usize, &'a str)> {
         let (objects, own) = (self.objects, &self.objects[owner]);
-        let target = self.targets.entry((&own.type_name, address.to_owned()));
-        let by_name = *target.or_insert_with(|| self.finder.find(&own.type_name, address));
+        let reference = self.model.possible_reference(&own.type_name, address);
+        let by_name = reference.map(|reference| (reference.target(), reference.evidence));
         let (key, evidence) = match (self.pairs.get(address).copied().flatten(), by_name) {
+            (_, Some(stated @ (_, Evidence::Stated))) => stated,
             // Beside `role_type = "user"`, `role_id` may be that of a role or of a user.
             (Some(key), Some((other, evidence)))
                 if evidence > Evidence::Name && other.0 != key.0 =>

@@ -1,8 +1,8 @@
 //! Works out for `gen import` which request lists each resource type, and which parent types must be listed before it.
 
 use crate::files::Problem;
+use crate::model::reference::{Ancestor, Parents, Prefix};
 use crate::model::{Fact, Operation, Provider, Resource};
-use crate::view::{Ancestor, Parents, Prefix};
 use std::collections::{BTreeMap, BTreeSet};
 use tfsdk_conventions::Template;
 

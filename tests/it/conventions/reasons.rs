@@ -72,7 +72,7 @@ const PRINTERS: [&str; 15] = [
 const OTHER_NAMES: [&str; 3] = ["PAGINATION.names()", "block.names()", "relation.names()"];
 
 const FACTS_WITH_DATA: &str = "EntryDigests ImportExample MappedByRule MappedEntry MappedReference Noun \
-    Paired PageText PathPattern RefersTo RequestExample SplitVariant";
+    Paired PageText PathPattern RefersTo RequestExample SplitVariant StatedReference";
 
 fn handles_data(name: &str, text: &str) -> bool {
     let code = OTHER_NAMES

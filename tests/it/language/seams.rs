@@ -28,6 +28,7 @@ const SAMPLES: &[(&str, &str)] = &[
     ("note", "description: Any, example: any, deprecated: Gone"),
     ("note", "from: {as: uppercase}, to: {as: uppercase}"),
     ("note", "type: json"),
+    ("note", "reference: widget.name"),
     ("made", "stable: true"),
     ("made", "volatile: true, inferred: undo"),
     ("code", "write_only: true, version: code_version"),

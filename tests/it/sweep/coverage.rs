@@ -28,7 +28,7 @@ const SECTIONS: [&str; 14] = [
 const NOT_DRAWN: &[(&str, &str)] = &[
     (
         "resource.description resource.docs resource.examples resource.deprecated \
-         attribute.description attribute.deprecated attribute.example",
+         attribute.description attribute.deprecated attribute.example attribute.reference",
         "only documentation",
     ),
     (

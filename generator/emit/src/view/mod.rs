@@ -1,8 +1,8 @@
 //! Computes *views* from the model: structs of finished Rust, TOML and Markdown strings, which the templates print.
 //!
 //! Templates have no `if`, so an optional part is a `Vec` of length 0 or 1. `provider` assembles the crate from `rust`,
-//! which uses `docs`, which uses `examples`. `cases` computes the test data, and `references` finds which resource an
-//! argument refers to.
+//! which uses `docs`, which uses `examples`. `cases` computes the test data, and `references` looks up which resource
+//! an argument refers to.
 
 mod cases;
 mod docs;
@@ -38,11 +38,6 @@ pub use name::hook_module;
 pub(crate) use name::is_module_name;
 pub use name::package;
 pub use provider::Crate;
-#[doc(hidden)]
-pub use references::{
-    Evidence, References, has_reference_shape, id_member, is_amount, key_attribute,
-    parents::{Ancestor, Parents, Prefix},
-};
 pub(crate) use rust::beside::view as beside;
 
 /// The crate-level files, as opposed to those of each resource or data source.

@@ -7,10 +7,12 @@
 //! | Where and how do bodies have it? | `wire`, `update`, `values` |
 //! | What is a change, and which replaces the object? | `equality`, `replace` |
 //! | Which updates change a computed value? | `volatile` |
+//! | Which resource does it refer to? | `reference` |
 //! | How are settings applied by a pattern? | `rule` |
 
 pub(super) mod constraint;
 pub(super) mod equality;
+pub(super) mod reference;
 mod replace;
 pub(super) mod rule;
 pub(super) mod types;
@@ -122,6 +124,8 @@ pub struct AttributeMapping {
     pub write_only: Option<bool>,
     /// `write_only: twin`, which leaves the attribute as it is, and so is not in `written`.
     pub has_twin: bool,
+    /// `reference`, which leaves the attribute as it is too.
+    pub reference: Option<reference::ReferenceMapping>,
     /// Whether elements that are not configured are left alone.
     pub own_listed: bool,
     pub block: Option<Nesting>,

@@ -9,6 +9,7 @@
 //! | How does YAML become a `Mapping`? | `read` |
 //! | How is one section parsed? | `provider`, `resource`, `operation`, `attribute`, `expression` |
 //! | Which operations does a mapping describe? | `calls` |
+//! | Which references do the test's overrides state? | `overrides` |
 //! | What did a line mean under an earlier `version`? | `syntax` |
 //! | How are the keys documented? | `help`, `schema` |
 
@@ -18,6 +19,7 @@ mod expression;
 mod help;
 pub mod keys;
 mod operation;
+mod overrides;
 mod provider;
 mod read;
 mod resource;
@@ -25,6 +27,7 @@ mod schema;
 mod syntax;
 
 pub use attribute::constraint::ConstraintMapping;
+pub use attribute::reference::ReferenceMapping;
 pub use attribute::rule::{Rule, combine};
 #[doc(hidden)]
 pub use attribute::types::{StatedMember, StatedType};
@@ -40,6 +43,7 @@ pub use operation::parts::{FurtherRead, MembersMapping, PartsMapping};
 pub use operation::switch::SwitchMapping;
 pub use operation::then::ThenMapping;
 pub use operation::wait::WaitingMapping;
+pub use overrides::{OverriddenReference, overridden_references};
 #[doc(hidden)]
 pub use provider::auth::Carrier;
 pub use provider::auth::{AuthMapping, FLOWS, Variables};
@@ -84,6 +88,8 @@ pub struct Mapping {
     pub data_sources: BTreeMap<String, ResourceMapping>,
     /// In file order; those of included files first.
     pub rules: Vec<Rule>,
+    /// From the overrides of the tests; a later one takes precedence.
+    pub overridden_references: Vec<OverriddenReference>,
     pub lint: Lint,
     /// The types that the command is about, as its user names them. Only their keys are checked for an effect.
     pub subjects: Option<Vec<String>>,
@@ -251,6 +257,8 @@ pub struct ResourceMapping {
     pub variants: Option<Placed<Variants>>,
     pub waiting: WaitingMapping,
     pub attributes: BTreeMap<String, AttributeMapping>,
+    /// The key `reference` of those entries.
+    pub references: BTreeMap<String, ReferenceMapping>,
     /// The points at which hand-written hooks run.
     pub hooks: Vec<Placed<String>>,
 }

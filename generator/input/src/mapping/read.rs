@@ -191,7 +191,7 @@ impl Reader<'_> {
                         resource.skip.extend(step);
                     }
                 }
-                Key::Attributes => resource.attributes = self.attributes(value, &place),
+                Key::Attributes => self.attributes(value, &place, &mut resource),
                 Key::Relations => {
                     resource.relations = self.relations(value, &place);
                     resource.constraints = self.constraints(value, &place);
@@ -207,18 +207,19 @@ impl Reader<'_> {
         resource
     }
 
-    pub(super) fn attributes(
-        &mut self,
-        tree: &Tree,
-        at: &Position,
-    ) -> BTreeMap<String, AttributeMapping> {
+    pub(super) fn attributes(&mut self, tree: &Tree, at: &Position, owner: &mut ResourceMapping) {
         let wanted = "an object with an entry for each attribute";
-        let entries = self.entries_of(tree, at, wanted).iter();
-        let read = entries.map(|(name, value)| {
-            let entry = self.attribute(value, &at.child(name));
-            (name.to_string(), entry)
-        });
-        read.collect()
+        for (name, value) in self.entries_of(tree, at, wanted) {
+            let mut entry = self.attribute(value, &at.child(name));
+            if let Some(reference) = entry.reference.take() {
+                owner.references.insert(name.to_string(), reference);
+                // Even an empty entry would keep rules, findings and the lock from the attribute.
+                if value.members().len() == 1 {
+                    continue;
+                }
+            }
+            owner.attributes.insert(name.to_string(), entry);
+        }
     }
 
     pub(super) fn operation(&mut self, tree: &Tree, at: &Position) -> OperationMapping {

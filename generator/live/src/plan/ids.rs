@@ -4,7 +4,7 @@ use super::TestPlan;
 use super::validators::{choices, has_form};
 use super::values::{documented, is_id, is_numeric_key};
 use crate::body;
-use gen_emit::view::{References, is_amount};
+use gen_model::model::reference::{is_amount, type_argument};
 use gen_model::model::{Attribute, Form, Kind, Presence, Provider, Validator};
 use gen_model::naming::singular;
 use serde_json::Value as Json;
@@ -75,7 +75,7 @@ impl TestPlan {
                 .is_some_and(|(outer, name)| outer.ends_with(name));
         names_collection && !is_setting && !is_own && !is_value
             || path.contains('.') && is_id(path, attribute)
-            || References::type_argument(&self.resource.attributes, path).is_some()
+            || type_argument(&self.resource.attributes, path).is_some()
     }
 
     /// The path of a made-up id in `value`, a sample of the argument at `path`. A string with the marker is nobody's id.

@@ -9,7 +9,7 @@
 //! | What is the first object called, and configured with? | `names`, `values` |
 //! | Which values does an argument get afterwards? | `probes`, `generated` |
 //! | Which values are valid? | `validators`, `constraints` |
-//! | Which arguments refer to other objects? | `references`, `nested`, `pairs`, `namesakes` |
+//! | Which arguments refer to other objects? | `references`, `nested`, `pairs` |
 //! | Which reference satisfies an `exactly_one` or `at_least_one`? | `alternatives` |
 //! | Could a made-up value affect somebody else's object? | `risk`, `ids`, `scopes`, `possible_keys` |
 //! | Which values may have made an object undeletable? | `suspects` |
@@ -22,7 +22,6 @@ mod generated;
 mod ids;
 mod memo;
 mod names;
-mod namesakes;
 mod nested;
 mod pairs;
 mod permitted;
@@ -267,7 +266,7 @@ impl TestPlan {
 
     /// Whether the argument refers to another object, so that no value may be made up for it.
     fn is_surely_reference(&self, path: &str, attribute: &Attribute) -> bool {
-        gen_emit::view::has_reference_shape(attribute)
+        gen_model::model::reference::has_reference_shape(attribute)
             || self.is_id_of_pair(path, attribute)
             || self.is_id_of_collection(path, attribute)
             || self.is_number_of_collection(path, attribute)

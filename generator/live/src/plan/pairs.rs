@@ -3,7 +3,7 @@
 use super::rules::full_name;
 use super::{Rule, TestPlan, arguments, choices, is_argument};
 use crate::body;
-use gen_emit::view::References;
+use gen_model::model::reference::{TypeNames, type_argument};
 use gen_model::model::{Literal, Presence, Provider};
 use std::collections::BTreeMap;
 
@@ -52,7 +52,7 @@ impl TestPlan {
 pub fn of(plan: &TestPlan) -> Vec<[String; 2]> {
     let attributes = &plan.resource.attributes;
     let pair = |(id, _): (String, _)| {
-        let kind = References::type_argument(attributes, &id)?;
+        let kind = type_argument(attributes, &id)?;
         let is_pair = is_argument(attributes.find(&kind)?) && !plan.is_inside_reference(&id);
         is_pair.then_some([kind, id])
     };
@@ -117,10 +117,10 @@ pub fn add_rules(
         {
             continue;
         }
-        let finder = References::new(model);
+        let type_names = TypeNames::new(model);
         let values = known_types(plan, rules.get(&kind), &kind).into_iter();
         let mut targets =
-            Vec::from_iter(values.filter_map(|value| Some((finder.named_type(&value)?, value))));
+            Vec::from_iter(values.filter_map(|value| Some((type_names.find(&value)?, value))));
         // The type of a `role_id` that surely names a role only describes it.
         let is_plain = plan.references.get(&id).is_some_and(|own| {
             own.is_certain && targets.iter().all(|(target, _)| *target != own.type_name)

@@ -1,10 +1,10 @@
 //! Builds each resource's [`TestPlan`], and finds the other types that its test creates.
 
-use super::references::Finders;
 use super::{Memo, alternatives, constraints, is_stated, pairs};
 use super::{Reference, Rule, Rules, TestPlan, arguments, names, references, referring, values};
 use crate::body;
 use gen_lower::report::Analysis;
+use gen_model::model::reference::Parents;
 use gen_model::model::{Attribute, Fact, Kind, Presence, Provider, Resource};
 use serde_json::Value as Json;
 use std::cell::{OnceCell, RefCell};
@@ -38,7 +38,7 @@ pub struct Planner<'a> {
     pub memo: Rc<Memo>,
     /// Many types have the same parents.
     plans: RefCell<BTreeMap<String, Option<TestPlan>>>,
-    finders: OnceCell<Finders<'a>>,
+    parents: OnceCell<Parents<'a>>,
 }
 
 impl<'a> Planner<'a> {
@@ -54,12 +54,12 @@ impl<'a> Planner<'a> {
             document: None,
             memo: Rc::default(),
             plans: RefCell::default(),
-            finders: OnceCell::new(),
+            parents: OnceCell::new(),
         }
     }
 
-    fn finders(&self) -> &Finders<'a> {
-        self.finders.get_or_init(|| Finders::new(self.model))
+    fn parents(&self) -> &Parents<'a> {
+        self.parents.get_or_init(|| Parents::new(self.model))
     }
 
     pub fn test_plan(&self, type_name: &str) -> Option<TestPlan> {
@@ -116,7 +116,7 @@ impl<'a> Planner<'a> {
             unused_references: BTreeMap::new(),
             resource: with_identity(resource).limited_to_switched_values(),
             references: self.memo.references(self.model, type_name, || {
-                references::of(self.model, self.finders(), type_name, resource)
+                references::of(self.model, self.parents(), type_name, resource)
             }),
             overrides: values::for_resource(&overrides, resource),
             rules: BTreeMap::new(),
@@ -200,7 +200,11 @@ impl<'a> Planner<'a> {
         let supplied = Vec::from_iter(given.chain(&plan.provided));
         let mut references = std::mem::take(&mut plan.references);
         references.retain(|path, reference| {
-            if !supplied.iter().any(|one| body::is_within(one, path)) {
+            let in_object = body::texts(body::get(&plan.overrides["create"], path));
+            let has_placeholder = in_object
+                .iter()
+                .any(|text| values::placeholders(text).any(|name| name.contains('.')));
+            if !has_placeholder && !supplied.iter().any(|one| body::is_within(one, path)) {
                 return true;
             }
             reference.is_needed = false;

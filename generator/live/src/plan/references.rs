@@ -1,10 +1,12 @@
-//! Collects the arguments that refer to other resources, from the shared finder and the `--overrides` file, so that the
+//! Collects the arguments that refer to other resources, from the model and the `--overrides` file, so that the
 //! live test can create those objects first.
 
 use super::values::placeholders;
-use super::{TestPlan, arguments, namesakes, nested, own_parameter};
+use super::{DEEPEST, TestPlan, arguments, nested, own_parameter};
 use crate::body;
-use gen_emit::view::{Evidence, Parents, References, id_member, key_attribute};
+use gen_model::model::reference::{
+    Parents, ReferenceEvidence, id_member, key_attribute, natural_key,
+};
 use gen_model::model::{Attribute, Fact, Kind, Operation, Presence, Provider, Resource};
 use serde_json::{Value as Json, json};
 use std::collections::BTreeMap;
@@ -19,7 +21,7 @@ pub struct Reference {
     pub is_needed: bool,
     /// Whether it is a path parameter.
     pub is_parent: bool,
-    /// Whether the document's paths or the overrides show its type, and not only a similar name.
+    /// Whether the document's paths, the mapping or the overrides show its type, and not only a similar name.
     pub is_certain: bool,
     /// Whether a placeholder in the overrides gives it. All placeholders of a type share their first object.
     pub is_placeholder: bool,
@@ -92,6 +94,24 @@ impl Reference {
         Some(Self::new(resource, path, (type_name, key), true))
     }
 
+    /// The model's `reference`, for the argument at `path`.
+    pub(super) fn of_model(
+        resource: &Resource,
+        path: &str,
+        reference: &gen_model::model::Reference,
+    ) -> Self {
+        let is_certain = reference.evidence > ReferenceEvidence::Name;
+        Self::new(resource, path, reference.target(), is_certain)
+    }
+
+    /// What a mapping line about the argument at `path` names: the argument, or the member of its entries.
+    pub fn address(&self, path: &str) -> String {
+        match &self.embedding {
+            Embedding::Member(member) => format!("{path}.{member}"),
+            Embedding::Direct | Embedding::Template(_) => path.to_owned(),
+        }
+    }
+
     fn to_parent(type_name: &str, attribute: &str) -> Self {
         Self {
             type_name: type_name.to_owned(),
@@ -121,7 +141,7 @@ pub fn referring(argument: &Attribute, state: &Json, key: &str) -> Json {
         (Kind::Object(members), _) if let Some(name) = id_member(argument) => {
             json!({name: referring(&members[name], state, key)})
         }
-        (Kind::Object(members), _) if !value.is_object() => nested::natural_key(members)
+        (Kind::Object(members), _) if !value.is_object() => natural_key(members)
             .into_iter()
             .map(|name| (name, referring(&members[name], state, name)))
             .collect(),
@@ -138,76 +158,75 @@ pub fn referring(argument: &Attribute, state: &Json, key: &str) -> Json {
     }
 }
 
-/// The indexes of one model, which all its resources share.
-pub struct Finders<'a> {
-    pub references: References<'a>,
-    parents: Parents<'a>,
-}
-
-impl<'a> Finders<'a> {
-    pub fn new(model: &'a Provider) -> Self {
-        Self {
-            references: References::new(model),
-            parents: Parents::new(model),
-        }
-    }
-}
-
-/// Finds the resource's references, by argument path.
+/// The resource's references, by argument path.
 pub fn of(
     model: &Provider,
-    finders: &Finders,
+    parents: &Parents,
     type_name: &str,
     resource: &Resource,
 ) -> BTreeMap<String, Reference> {
-    let (operations, finder) = (&resource.operations, &finders.references);
-    let ancestors =
-        finders
-            .parents
-            .ancestors(type_name, &operations.create, resource.element.is_some());
-    let mut found = BTreeMap::from_iter(ancestors.iter().take(1).flat_map(|parent| {
-        let all = parent.attributes.iter();
-        all.map(|&(own, theirs)| {
-            (
-                own.to_owned(),
-                Reference::to_parent(parent.type_name, theirs),
-            )
-        })
-    }));
+    let operations = &resource.operations;
+    let mut found = to_nearest_parent(model, parents, type_name, resource);
     let parent = found.values().next_back().cloned();
-    for (path, attribute) in arguments(&resource.attributes, 1) {
+    for (path, attribute) in arguments(&resource.attributes, DEEPEST) {
+        let known = model.possible_reference(type_name, &key_address(&path, attribute));
+        let is_stated = known.is_some_and(|reference| reference.is_stated());
         let is_own = Some(path.as_str()) == own_parameter(resource);
-        if found.contains_key(body::root(&path))
-            || is_own
-                && !is_association(resource, &path)
-                && !is_foreign_key(type_name, resource, &path)
-        {
+        let is_only_own = is_own
+            && !is_association(resource, &path)
+            && !is_foreign_key(type_name, resource, &path);
+        let is_deep = path.matches('.').count() > 1;
+        let is_covered = found.contains_key(&path)
+            || body::parents(&path).any(|outer| found.contains_key(outer));
+        if is_covered || !is_stated && (is_only_own || is_deep) {
             continue;
         }
-        let address = key_address(&path, attribute);
-        let is_in_path = fills(&operations.create, &path);
-        let candidate = finder.find(type_name, &address);
-        if let Some(((target, _), evidence)) = candidate
-            && !is_in_path
-            && namesakes::means_omitted_type(model, (type_name, &address), target, evidence)
-        {
-            continue;
-        }
-        let reference = candidate
-            .filter(|&(target, evidence)| {
-                is_in_path
-                    || !namesakes::is_ambiguous(model, (type_name, &address), target, evidence)
-            })
-            .map(|(target, evidence)| {
-                Reference::new(resource, &path, target, evidence > Evidence::Name)
-            })
-            .or_else(|| nested::find(model, finder, type_name, &path))
-            .filter(|one| one.type_name != type_name || !one.is_needed);
+        let reference = known
+            .map(|reference| Reference::of_model(resource, &path, reference))
+            .or_else(|| nested::find(model, type_name, &path))
+            .filter(|reference| reference.type_name != type_name || !reference.is_needed);
         // The read may have another name for the create's parent: `{owner}` for `{org}`.
-        let is_alias =
-            !is_own && !is_in_path && operations.read.iter().any(|read| fills(read, &path));
-        let alias = parent.clone().filter(|_| is_alias);
-        found.extend(reference.or(alias).map(|one| (path, one)));
+        let is_alias = !is_own
+            && !fills(&operations.create, &path)
+            && !resource.denies_reference(&path)
+            && operations.read.iter().any(|read| fills(read, &path));
+        let alias = if is_alias { parent.clone() } else { None };
+        found.extend(reference.or(alias).map(|reference| (path, reference)));
+    }
+    found
+}
+
+/// All parameters of the path up to the nearest parent take their values from that one object, so that they fit together.
+fn to_nearest_parent(
+    model: &Provider,
+    parents: &Parents,
+    type_name: &str,
+    resource: &Resource,
+) -> BTreeMap<String, Reference> {
+    let create = &resource.operations.create;
+    let mut found = BTreeMap::new();
+    for ancestor in parents.ancestors(type_name, create, resource.element.is_some()) {
+        let Some(&(key, _)) = ancestor.attributes.last() else {
+            continue;
+        };
+        let known = model.possible_reference(type_name, key);
+        let is_elsewhere = known.is_some_and(|known| known.resource != ancestor.type_name);
+        if is_elsewhere || resource.denies_reference(key) {
+            continue;
+        }
+        for &(own, theirs) in &ancestor.attributes {
+            let theirs = match known {
+                Some(stated) if own == key && resource.states_reference(key) => {
+                    stated.attribute.as_str()
+                }
+                _ => theirs,
+            };
+            found.insert(
+                own.to_owned(),
+                Reference::to_parent(ancestor.type_name, theirs),
+            );
+        }
+        break;
     }
     found
 }

@@ -163,6 +163,11 @@ impl Lock {
         self.previous()
     }
 
+    /// The folder of the file that [`open`](Self::open) has found.
+    pub(crate) fn folder(&self) -> Option<&Path> {
+        self.whole.0.get()?.parent()
+    }
+
     /// Starts to read the lock that [`open`](Self::open) would read for `name`, while the document is parsed.
     pub fn read_ahead(&self, name: &str) {
         const STACK: usize = 16 << 20;

@@ -70,3 +70,9 @@ pub const OWN_SCHEMA_SUFFIXES: &str = "dto representation response";
 /// Words in a schema name that only say which request or response it is for.
 pub const MESSAGE_WORDS: &str =
     "body dto input param params patched payload post req request response schema writable";
+
+/// Beside `client_secret` or `client_type`, `client_id` is a credential, or may be the id of any type.
+pub const FOREIGN_KEY_SIBLINGS: [&str; 2] = ["secret", "type"];
+
+/// The words before another service's name, as in "The ID of the token at Stripe".
+pub const BEFORE_PROPER_NOUNS: [&str; 4] = ["at", "from", "in", "the"];

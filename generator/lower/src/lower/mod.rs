@@ -31,6 +31,7 @@
 //! | How is a singular or plural data source built? | `data_source` |
 //! | How is an action or an ephemeral resource built? | `invocation` |
 //! | What does the lock keep where inference now differs? | `locked` |
+//! | Which attribute holds the key of which resource? | `references` |
 //! | To which types does a delete cascade? | `cascades` |
 //! | What do only the registry pages need? | `pages` |
 //! | How do these make up the provider? | `assembly` |
@@ -55,6 +56,7 @@ pub(crate) mod pages;
 mod previous;
 mod provider;
 mod reference;
+pub(crate) mod references;
 mod resource;
 mod schema;
 mod selection;
@@ -212,7 +214,11 @@ fn run_passes(
     };
     assembly::add_types(context, &locked, &mut provider, only, sink);
     provider::safeguards::decide((api, &calls), mapping, &mut provider);
-    if only.is_some_and(|part| part.names.is_some()) {
+    let is_alone = only.is_some_and(|part| part.names.is_some());
+    let vicinity = only.and_then(|part| part.vicinity);
+    let is_left_out = |name: &str| is_alone || vicinity.is_some_and(|near| near.has_left_out(name));
+    references::record_statements(context, &mut provider, &is_left_out, sink);
+    if is_alone {
         return (provider, objects.known.take(), locked.inferred.take());
     }
     access.add_scopes(api, &mut provider);
@@ -228,13 +234,14 @@ fn run_passes(
     block::report(&provider, &mapping.provider, sink);
     without_delete.report(&provider, sink);
     optional_scopes::add_import_formats(&mut provider, locked_model);
+    provider.skipped.sort();
+    provider.skipped.dedup();
+    references::add(api, &mut provider);
     pages::add(api, kept, &mut provider);
     let updates = previous.map_or(&[][..], |previous| previous.updates);
     cascades::add(api, mapping, (locked_model, updates), &mut provider, sink);
-    provider.skipped.sort();
-    provider.skipped.dedup();
     report(api, mapping, &rules, &provider, sink);
-    if let Some(vicinity) = only.and_then(|part| part.vicinity) {
+    if let Some(vicinity) = vicinity {
         vicinity.excuse_unmatched(mapping, sink);
     } else if let Some(previous) = previous {
         locked::api_changes::report(api, mapping, previous, &provider, sink);

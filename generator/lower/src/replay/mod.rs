@@ -75,14 +75,19 @@ pub(crate) fn check_format(sources: &Sources, file: usize, sink: &mut Sink) -> R
 /// # Errors
 /// The diagnostics are in `sink`.
 pub fn checked(sources: &Sources, number: usize, sink: &mut Sink) -> Result<Provider, Stopped> {
-    let model = read(sources, number, sink)?;
+    let mut model = read(sources, number, sink)?;
     let mut faults = Faults { file: number, sink };
     refuse_retired(&model, &mut faults);
     references::check(&model, &mut faults);
     values::check(&model, &mut faults);
     sink.stop_if_errors()?;
     check::check_file(&model, number, &sources.file(number).tree, sink);
-    sink.stop_if_errors().map(|()| model)
+    sink.stop_if_errors()?;
+    // Releases up to 0.2.0 inferred references for each page and test, and stored none.
+    if model.references.is_empty() {
+        crate::lower::references::decide(&mut model);
+    }
+    Ok(model)
 }
 
 /// A crate from such a model would send other requests than its predecessor.

@@ -3,6 +3,7 @@
 
 mod attribute;
 mod origin;
+mod reference;
 mod resource;
 mod text;
 

@@ -126,7 +126,6 @@ impl Analysis {
         let mut model = self.model.clone();
         let documented = |call: &model::Operation| self.documented(call);
         crate::lower::add_import_lists(&self.api, &self.mapping, &mut model, documented);
-        crate::lower::pages::add_unpublished_references(&self.api, &mut model);
         model
     }
 

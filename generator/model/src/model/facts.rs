@@ -187,6 +187,8 @@ facts! {
     Noun = "page.noun",
     /// It carries an attribute's address, and the resource type that it refers to.
     RefersTo = "page.reference",
+    /// It carries an attribute's address, and the target that the mapping or the overrides give it.
+    StatedReference = "reference.stated",
     /// It carries the document's example of the create request.
     RequestExample = "page.example",
     /// It carries an import ID of the document's example values.

@@ -48,6 +48,7 @@ pub fn details(managed: Managed<'_>, address: &str, chain: &[&Attribute]) -> Vec
     };
     let mut details = Vec::new();
     if attribute.presence != Presence::Computed {
+        details.extend(reference(managed, address));
         details.extend(removal::details(managed, address, chain));
         if replaces_by_header(managed, address, attribute) {
             details.push(
@@ -100,6 +101,22 @@ pub fn details(managed: Managed<'_>, address: &str, chain: &[&Attribute]) -> Vec
         }
     }
     details
+}
+
+/// `refers to shelf.id`. It changes no request, so a record does not depend on it.
+fn reference(managed: Managed<'_>, address: &str) -> Option<String> {
+    let model = managed.model;
+    let reference = model.possible_reference(managed.type_name, address)?;
+    let target = format!(
+        "{}.{}",
+        model.without_prefix(&reference.resource),
+        reference.attribute
+    );
+    if !reference.tentative {
+        return Some(format!("refers to {target}"));
+    }
+    let is_own_key = managed.resource.key().is_some_and(|key| key == address);
+    (!is_own_key).then(|| format!("may refer to {target}"))
 }
 
 /// The rules whose errors point at the argument, and its write-only twin.

@@ -23,6 +23,8 @@ pub struct Effects {
     verdict: Option<Verdict>,
     added: Vec<String>,
     removed: Vec<String>,
+    /// No sheet counts them as a change, since no request depends on them.
+    references: Vec<String>,
     requests: Vec<requests::Changed>,
     /// Those that were not asked before.
     questions: Vec<Entry>,
@@ -35,6 +37,7 @@ impl Effects {
             verdict: Some(Verdict::of_edit(before, after)),
             added: new.difference(&old).cloned().collect(),
             removed: old.difference(&new).cloned().collect(),
+            references: changed_references(&before.model, &after.model),
             requests: requests::between(&before.model, &after.model),
             questions: new_questions(before, after),
         }
@@ -66,6 +69,7 @@ impl Effects {
             "also changed",
             verdict.changed.get(most(MOST_SHEETS)..).unwrap_or_default(),
         ));
+        sections.extend(list("references", &self.references));
         if sections.is_empty() && self.requests.is_empty() {
             sections.push("No sheet of the review changes.\n".to_owned());
         }
@@ -92,6 +96,7 @@ impl Effects {
         result["changes"] = verdict.get("changes").cloned().unwrap_or_else(|| json!({}));
         result["added"] = json!(self.added);
         result["removed"] = json!(self.removed);
+        result["references"] = json!(self.references);
         result["requests"] = json!(self.requests);
         result["questions"] = json!(self.questions);
         result
@@ -107,6 +112,38 @@ fn question(entry: &Entry, is_verbose: bool) -> String {
         false => std::iter::once(entry.headline()).chain(repairs).collect(),
     };
     format!("new question: {}\n", lines.join("\n"))
+}
+
+/// `coupon.place -> shelf.id`, for the attributes that both models have.
+fn changed_references(before: &Provider, after: &Provider) -> Vec<String> {
+    let mut changes = Vec::new();
+    for (type_name, resource) in &after.resources {
+        let Some(earlier) = before.resources.get(type_name) else {
+            continue;
+        };
+        let all = [before, after].into_iter();
+        let all = all.filter_map(|model| model.references.get(type_name));
+        let addresses: BTreeSet<&String> = all.flat_map(|own| own.keys()).collect();
+        for address in addresses {
+            let is_in_both = earlier.attributes.find(address).is_some()
+                && resource.attributes.find(address).is_some();
+            let [old, new] = [before, after].map(|model| target(model, type_name, address));
+            if is_in_both && old != new {
+                let name = after.without_prefix(type_name);
+                changes.push(format!("{name}.{address} -> {new}"));
+            }
+        }
+    }
+    changes
+}
+
+fn target(model: &Provider, type_name: &str, address: &str) -> String {
+    let Some(reference) = model.possible_reference(type_name, address) else {
+        return "none".to_owned();
+    };
+    let doubt = if reference.tentative { "perhaps " } else { "" };
+    let name = model.without_prefix(&reference.resource);
+    format!("{doubt}{name}.{}", reference.attribute)
 }
 
 /// As a configuration addresses them.

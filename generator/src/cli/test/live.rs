@@ -145,7 +145,6 @@ pub fn run(
     let mapping = project::mapping_place(input);
     let drafts = drafts::Drafts::new(input, &mapping);
     let analyse = |draft: &Draft| drafts.analyse(draft);
-    let analysis = gen_lower::with_references(analysis);
     let text = match read_mapping(input, &mapping) {
         Err(problem) if live_arguments.fix => return Err(problem),
         text => text.ok(),

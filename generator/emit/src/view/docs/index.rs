@@ -4,7 +4,7 @@ use super::lead::{is_one_of_many, plural};
 use super::markdown::{Block, print};
 use super::prose::{code, own_block, plain, quoted, series};
 use super::{Documentation, guide, page, provider_arguments, provider_block};
-use crate::model::{Fact, OnDestroy, Page, Presence};
+use crate::model::{Fact, OnDestroy, Page, Presence, ReferenceEvidence};
 use crate::view::IndexView;
 use crate::view::examples::example::required_provider;
 use crate::view::examples::hcl::{self, assignments, block};
@@ -113,10 +113,13 @@ fn ranked<'a>(docs: &Documentation<'a>) -> Vec<&'a str> {
     let resources = &docs.provider.resources;
     let mut dependents: BTreeMap<&str, usize> = BTreeMap::new();
     for (name, resource) in resources {
-        let referenced = resource
-            .attributes
-            .keys()
-            .filter_map(|name| resource.referenced_by(name));
+        let referenced = docs
+            .provider
+            .references_of(name)
+            .filter(|(address, reference)| {
+                !address.contains('.') && reference.evidence == ReferenceEvidence::Schema
+            })
+            .map(|(_, reference)| reference.resource.as_str());
         for target in referenced.chain(docs.usage.parents.nearest(name, resource)) {
             *dependents.entry(target).or_default() += 1;
         }

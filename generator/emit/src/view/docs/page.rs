@@ -113,14 +113,13 @@ impl<'a> Documentation<'a> {
     }
 
     fn owner(&'a self, subject: &Subject<'a>, noun: String) -> Owner<'a> {
-        let parents = self.usage.parents.of(subject);
         Owner {
             docs: self,
             type_name: subject.type_name,
             noun,
             root: "",
             operation: subject.operation,
-            parents,
+            page: subject.type_name,
         }
     }
 }

@@ -3,7 +3,7 @@
 use super::Documentation;
 use super::attribute::own_description;
 use super::lead::{LEAST_SHARED, introduction};
-use crate::model::{Attribute, AttributeMap, Fact, Provider};
+use crate::model::{Attribute, AttributeMap, Fact, Provider, ReferenceEvidence};
 use crate::view::references::{has_reference_shape, is_in_path};
 use gen_input::mapping::keys::SettingsKey;
 use serde::Serialize;
@@ -58,8 +58,10 @@ pub fn review_pages(
             let all = arguments(&resource.attributes).filter(|(name, one)| test(name, one));
             Vec::from_iter(all.map(|(name, _)| name.clone()))
         };
-        let is_reference = |name: &str, one: &Attribute| {
-            let has_target = resource.referenced_by(&format!("{name}.id")).is_some();
+        let is_reference = |argument: &str, one: &Attribute| {
+            let has_target = provider
+                .possible_reference(name, &format!("{argument}.id"))
+                .is_some_and(|reference| reference.evidence >= ReferenceEvidence::Schema);
             one.kind.object().is_some() && (has_target || has_reference_shape(one))
         };
         let lacking = if has_own_example(name) {

@@ -148,7 +148,8 @@ impl Reader<'_> {
                 wanted,
             );
         }
-        let has_settings = !settings.written.is_empty() || settings.has_twin;
+        let has_settings =
+            !settings.written.is_empty() || settings.has_twin || tree.get("reference").is_some();
         let Some(pattern) = tree.get("match").filter(|_| has_settings) else {
             let mut names = tree.members().iter();
             if names.all(|(name, _)| keys::RULE.key(name).is_some()) {

@@ -317,6 +317,14 @@ resources:
       kind: {rename_from: "@type"}
       links: {ignore: true}
 ---
+# The resource whose id or slug an argument holds, and an id that is not of this API.
+resources:
+  widget:
+    attributes:
+      place: {reference: shelf}
+      maker: {reference: vendor.slug}
+      project_id: {reference: false}
+---
 # Who sets a value: the user, the server, or either.
 resources:
   widget:

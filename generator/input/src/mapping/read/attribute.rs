@@ -4,6 +4,7 @@ use super::contradiction::Section;
 use super::shape::literal;
 use super::{Reader, stated};
 use crate::mapping::attribute::equality::{EQUALITIES, SIMILAR, equality};
+use crate::mapping::keys::BlockKey;
 use crate::mapping::{AttributeMapping, Order, keys};
 use crate::model::data::MappedEntry;
 use crate::model::{Presence, Reason};
@@ -14,6 +15,7 @@ impl Reader<'_> {
         let has_twin = tree.get("write_only").and_then(Tree::as_str) == Some("twin");
         let mut written = tree.members().to_vec();
         written.retain(|(key, _)| !has_twin || &**key != "write_only");
+        written.retain(|(key, _)| &**key != keys::AttributeKey::Reference.name());
         let keys = written.iter().map(|(key, _)| &**key);
         let reasons = vec![Reason::of(MappedEntry(keys.collect()))];
         let mut attribute = AttributeMapping {
@@ -46,6 +48,7 @@ impl Reader<'_> {
                 Key::Block => attribute.block = self.nesting(value, &place),
                 Key::Own => attribute.own_listed = self.own_listed(value, &place),
                 Key::KeptBy => _ = self.keyword(value, &place, ["omission", "mask"], [(), ()]),
+                Key::Reference => attribute.reference = self.reference(value, &place),
                 Key::Version => attribute.version = self.new_name(value, &place),
                 Key::Inferred => match value.as_str() {
                     Some(word @ ("keep" | "undo")) => attribute.undoes_conventions = word == "undo",

@@ -77,7 +77,7 @@ impl Reader<'_> {
         for (key, value, place) in stated::<Key>(tree, at) {
             match key {
                 Key::Wait => waits = self.waits(value, &place).unwrap_or_default(),
-                Key::Attributes => about.attributes = self.attributes(value, &place),
+                Key::Attributes => self.attributes(value, &place, &mut about),
                 Key::Timeout => timeout = self.seconds(value, &place),
                 Key::Tell => {
                     tell = Some(self.strings(value, &place, "the path of a response property"))
@@ -154,7 +154,7 @@ impl Reader<'_> {
         } else {
             for (key, value, place) in self.members::<Key>(tree, at) {
                 match key {
-                    Key::Attributes => about.attributes = self.attributes(value, &place),
+                    Key::Attributes => self.attributes(value, &place, &mut about),
                     Key::Expires => expires = self.placed(value, place),
                     Key::Open => open = self.ephemeral_call(value, &place, &mut about),
                     Key::Renew => renew = self.ephemeral_call(value, &place, &mut about),

@@ -49,7 +49,7 @@ impl Reader<'_> {
             );
         }
         if let Some(attributes) = tree.get("attributes") {
-            source.attributes = self.attributes(attributes, &at.child("attributes"));
+            self.attributes(attributes, &at.child("attributes"), &mut source);
         }
         source.page = self.page(tree, at);
         (source.read, source.list) = (Some(call.clone()), Some(call));

@@ -62,6 +62,7 @@ impl ResourceTest<'_, '_> {
         let (mut fixes, shown) = (self.fixes_to_write(), self.shown_lines());
         fixes.retain(|fix| !shown.iter().any(|narrower| narrower.overlaps(fix)));
         fixes.extend(shown);
+        fixes.extend(self.accepted_references());
         self.context
             .add_to_log(self.type_name, || Observed::written(&fixes));
         let mut optional_lines = self.optional_lines();

@@ -17,7 +17,7 @@
 //! | Which other lines may fix a check, and how are they tried? | `proposals`, `shortlist`, `batch`, `candidates` |
 //! | Is a line needed, or harmful? | `prune`, `groups`, `effect`, `harmful` |
 //! | Which lines is it unsafe to leave out? | `routes` |
-//! | Which lines stay although no check fails without them? | `evident`, `adaptations` |
+//! | Which lines stay although no check fails without them? | `evident`, `adaptations`, `accepted_references` |
 //! | Which results count against a line? | `blame`, `smallest_create` |
 //! | How many requests may trials take? | `budget` |
 //! | Was a failure due to a test that ran at the same time? | `concurrency` |
@@ -33,6 +33,7 @@
 //! saved result of an earlier run. A check's `Cell` is *limited* if the provider follows its mapping, but that does
 //! less than the check asks for. An empty path stands for the whole object.
 
+mod accepted_references;
 mod adaptations;
 mod batch;
 mod blame;

@@ -2,8 +2,8 @@
 //! replaces such samples, because they could address somebody else's object.
 
 use super::choices;
-use gen_emit::view::is_amount;
 use gen_model::model::Form;
+use gen_model::model::reference::is_amount;
 use gen_model::model::{Attribute, BYTES, Equality, Literal, Validator};
 use serde_json::Value as Json;
 use tfsdk_conventions::id;

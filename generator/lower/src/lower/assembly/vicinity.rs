@@ -4,6 +4,7 @@
 //! rack           the subject
 //! site           is above it, at `/sites/{id}`
 //! rack_group     uses an operation that the sheet of `rack` may name
+//! tenant         may be the target of its `tenant_id`
 //! circuit        is left out
 //! ```
 
@@ -13,6 +14,7 @@ use crate::infer::{self, Proposal};
 use crate::lower::context::Context;
 use crate::lower::lifecycle::then;
 use crate::lower::needed_undos::is_within;
+use crate::lower::references::Mentions;
 use crate::mapping::Mapping;
 use crate::source::Position;
 use std::cell::RefCell;
@@ -26,6 +28,8 @@ pub(crate) struct Vicinity {
     pub subjects: BTreeSet<String>,
     /// The operations near them, by index.
     pub operations: BTreeSet<usize>,
+    /// What their attributes may refer to.
+    pub mentions: Mentions,
     /// The names of the proposals that [`Self::narrow`] has removed.
     pub left_out: RefCell<BTreeSet<String>>,
 }
@@ -44,7 +48,9 @@ impl Vicinity {
         let mut in_reach = self.operations.clone();
         proposals.retain(|proposal| {
             let operations = operations(context, proposal);
-            let is_kept = self.may_share_name(proposal) || operations.iter().any(is_above_near);
+            let is_kept = self.may_share_name(proposal)
+                || operations.iter().any(is_above_near)
+                || self.mentions.may_mean(context.api, proposal);
             if is_kept {
                 in_reach.extend(operations);
             } else {
@@ -54,6 +60,10 @@ impl Vicinity {
         });
         let all = 0..context.api.operations.len();
         Vec::from_iter(all.map(|index| !in_reach.contains(&index)))
+    }
+
+    pub fn has_left_out(&self, name: &str) -> bool {
+        self.left_out.borrow().contains(name)
     }
 
     /// A proposal `racks` or `rack_list` may take the name of a data source of `rack`.

@@ -1,5 +1,5 @@
 //! Records what the Terraform Registry pages need from the document beside descriptions: categories, each type's noun,
-//! request examples, and references between resources. `gen-emit` writes the pages from the model alone. This runs
+//! and request examples. `gen-emit` writes the pages from the model alone. This runs
 //! last, and changes no schema.
 
 mod categories;
@@ -7,12 +7,11 @@ mod descriptions;
 mod example_value;
 mod import_example;
 mod nouns;
-mod references;
 mod request_example;
 
 use super::locked::Index;
 use super::schema::shared_descriptions;
-use crate::model::{Page, Provider, Topic};
+use crate::model::{Fact, Page, Provider, Topic};
 use crate::openapi::Api;
 use crate::source::Tree;
 
@@ -25,13 +24,13 @@ pub fn add(api: &Api, locked: Option<&Provider>, provider: &mut Provider) {
         .values_mut()
         .map(|one| &mut one.reasons);
     for reasons in resources.chain(sources) {
-        Topic::retract(&[Topic::PAGE], reasons);
+        // `references` has just renewed its own facts.
+        reasons.retain(|reason| !reason.is_about(Topic::PAGE) || reason.is(Fact::RefersTo));
     }
     if provider.docs {
         let index = Index::new(api);
         categories::add(api, &index, locked, provider);
         nouns::add(api, &index, provider);
-        references::add(api, &index, provider, None);
         request_example::add(api, &index, provider);
         import_example::add(api, &index, provider);
         descriptions::mark_titles(api, provider);
@@ -39,20 +38,6 @@ pub fn add(api: &Api, locked: Option<&Provider>, provider: &mut Provider) {
         descriptions::mark_shared(&shared, provider);
         descriptions::complete(api, &index, &shared, provider);
         add_links(api, provider);
-    }
-}
-
-/// Finds the references of a resource that was lowered alone, and then joined the others.
-pub fn add_references(api: &Api, provider: &mut Provider, type_name: &str) {
-    if provider.docs {
-        references::add(api, &Index::new(api), provider, Some(type_name));
-    }
-}
-
-/// Finds the references that [`add`] leaves out of a provider without pages.
-pub fn add_unpublished_references(api: &Api, provider: &mut Provider) {
-    if !provider.docs {
-        references::add(api, &Index::new(api), provider, None);
     }
 }
 

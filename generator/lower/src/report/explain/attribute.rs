@@ -80,6 +80,18 @@ pub fn explain(
     if attribute.kind.is_text() && !chain.iter().any(|member| member.attribute.sensitive) {
         decisions.push(Decision::new("sensitive.unmarked", "plans show its value"));
     }
+    let address: Vec<&str> = chain.iter().map(|member| member.name).collect();
+    if let Some(mut decision) =
+        super::reference::decision(analysis, entity, &address.join("."), attribute)
+    {
+        let own = analysis
+            .mapping
+            .resources
+            .get(analysis.model.entry_of(entity.name));
+        let stated = own.and_then(|own| own.references.get(&key));
+        decision.mapping = stated.map(|stated| Location::at(&stated.position, ""));
+        decisions.push(decision);
+    }
     for decision in decisions
         .iter_mut()
         .filter(|_| !matches!(counterpart, Some(None)))
@@ -227,6 +239,8 @@ fn settings(
         "sensitive" => &["sensitive: false"],
         "kind" if attribute.kind == Kind::Json => &["type: dynamic"],
         "kind" => &["type: json"],
+        "reference" if rule == "reference.none" => &["reference: RESOURCE"],
+        "reference" => &["reference: RESOURCE", "reference: false"],
         "presence" if !managed && attribute.presence == Presence::Required => &["optional: true"],
         "presence" if !managed => &["required: true"],
         _ if !managed => &[],

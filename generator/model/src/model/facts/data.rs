@@ -33,6 +33,14 @@ pub struct MappedReference<'a> {
     pub wire: &'a str,
 }
 
+/// What the mapping's `reference`, or the overrides, state about an attribute.
+#[derive(Debug, PartialEq)]
+pub struct StatedReference<'a> {
+    pub address: &'a str,
+    /// A resource, and after a dot its attribute. `None` denies a reference.
+    pub target: Option<&'a str>,
+}
+
 /// The variant of a split mapping entry that a resource manages.
 #[derive(Debug, PartialEq)]
 pub struct SplitVariant<'a> {

@@ -2,7 +2,7 @@
 
 use super::data::{
     ImportExample, MappedByRule, MappedEntry, MappedReference, Noun, PageText, RefersTo,
-    RequestExample, SplitVariant,
+    RequestExample, SplitVariant, StatedReference,
 };
 use crate::model::{Attribute, Page, Reason, Resource};
 
@@ -53,6 +53,22 @@ impl Resource {
     pub fn referenced_by(&self, address: &str) -> Option<&str> {
         let mut all = Reason::all::<RefersTo<'_>>(&self.reasons);
         Some(all.find(|one| one.address == address)?.target)
+    }
+
+    /// Whether the mapping or the overrides give the attribute at `address` a target.
+    pub fn states_reference(&self, address: &str) -> bool {
+        let mut all = Reason::all::<StatedReference<'_>>(&self.reasons);
+        all.any(|stated| stated.address == address && stated.target.is_some())
+    }
+
+    /// Whether the mapping has `reference: false` for the attribute at `address`, or for an object around it.
+    pub fn denies_reference(&self, address: &str) -> bool {
+        let mut all = Reason::all::<StatedReference<'_>>(&self.reasons);
+        all.any(|stated| {
+            let rest = address.strip_prefix(stated.address);
+            stated.target.is_none()
+                && rest.is_some_and(|rest| rest.is_empty() || rest.starts_with('.'))
+        })
     }
 }
 

@@ -5,7 +5,7 @@
 use super::data::{
     DocumentedNames, EntryDigests, ImportExample, InVariants, InferredName, MappedByRule,
     MappedEntry, MappedReference, Noun, OtherFormat, PageText, Paired, PathPattern, RefersTo,
-    RequestExample, SplitVariant, Title, VendorExtension,
+    RequestExample, SplitVariant, StatedReference, Title, VendorExtension,
 };
 use super::{Fact, Topic};
 use crate::model::Reason;
@@ -222,6 +222,22 @@ impl<'a> Stored<'a> for RefersTo<'a> {
     fn read(reason: &'a Reason) -> Option<Self> {
         let mut names = reason.names_of(Fact::RefersTo)?;
         let (address, target) = (names.next()?, names.next()?);
+        Some(Self { address, target })
+    }
+}
+
+impl<'a> Stored<'a> for StatedReference<'a> {
+    fn write(self) -> Reason {
+        let address = self.address;
+        Fact::StatedReference.because(match self.target {
+            Some(target) => format!("`{address}` refers to `{target}`"),
+            None => format!("`{address}` refers to no resource"),
+        })
+    }
+
+    fn read(reason: &'a Reason) -> Option<Self> {
+        let mut names = reason.names_of(Fact::StatedReference)?;
+        let (address, target) = (names.next()?, names.next());
         Some(Self { address, target })
     }
 }

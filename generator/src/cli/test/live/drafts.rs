@@ -38,14 +38,13 @@ impl<'a> Drafts<'a> {
             let file = sources.add(&self.mapping.with_file_name(OVERLAY), overlay.to_owned());
             inputs.overlays.insert(0, file.ok()?);
         }
-        let analysis = match draft.change {
+        match draft.change {
             Some((before, type_name)) => {
                 gen_lower::analyse_again(sources, &inputs, before, type_name, &mut Sink::default())
             }
             None => gen_lower::analyse_draft(sources, &inputs, &mut Sink::default())
                 .1
                 .ok(),
-        };
-        analysis.map(gen_lower::with_references)
+        }
     }
 }

@@ -116,7 +116,6 @@ pub fn draft_overrides(
             "to print the rules that it still lacks, pass it to `--overrides`, with `--draft-overrides -`",
         ));
     }
-    let analysis = gen_lower::with_references(analysis);
     let mut options = super::options(arguments, super::NO_SERVER, &analysis, Searches::default())?;
     let record = super::RecordFile::open(arguments)?;
     let selection = super::select(arguments, &mut options, &analysis, &record)?;

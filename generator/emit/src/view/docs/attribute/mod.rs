@@ -19,7 +19,7 @@ use crate::model::data::Title;
 use crate::model::{Attribute, Fact, Kind, Operation, Page, Presence, Reason};
 use crate::view::references::parents::Target;
 use crate::view::references::{self, Site};
-use std::collections::{BTreeMap, HashMap};
+use std::collections::HashMap;
 use std::sync::{Mutex, PoisonError};
 
 /// A longer description says more than what a filter selects.
@@ -40,8 +40,8 @@ pub struct Owner<'a> {
     pub root: &'a str,
     /// The operation that creates or reads it.
     pub operation: &'a Operation,
-    /// The resources that its path parameters address.
-    pub parents: BTreeMap<&'a str, Target<'a>>,
+    /// The page's own type name.
+    pub page: &'a str,
 }
 
 pub struct Entry<'a> {
@@ -61,6 +61,7 @@ impl Owner<'_> {
         let is_cached = |_: &&str| {
             !entry.attribute.description.is_empty()
                 && !references::may_refer_when_nested(name, entry.attribute)
+                && self.target(entry).is_none()
         };
         let Some(object) = entry.shared.filter(is_cached) else {
             return self.compose(entry);
@@ -112,14 +113,7 @@ impl Owner<'_> {
             written = "";
         }
         let mut blocks = text::blocks(written, entry.is_known);
-        let parent = self.parents.get(site.name).filter(|_| is_root).copied();
-        let target = parent.or_else(|| {
-            self.docs
-                .usage
-                .references
-                .target(self.type_name, site, attribute)
-        });
-        if let Some(target) = target {
+        if let Some(target) = self.target(entry) {
             append(&mut blocks, &self.reference(attribute, target));
             return blocks;
         }
@@ -145,6 +139,14 @@ impl Owner<'_> {
         };
         let link = self.docs.link(&code(target), target);
         format!("The {} of {article} {link}.", code(key))
+    }
+
+    /// A data source has references of its own only where its resource lacks the attribute.
+    fn target(&self, entry: &Entry<'_>) -> Option<Target<'_>> {
+        let (references, site) = (&self.docs.usage.references, self.in_object(entry.site));
+        references
+            .target(self.page, site, entry.attribute)
+            .or_else(|| references.target(self.type_name, site, entry.attribute))
     }
 
     /// Makes the site relative to one object of the type, by removing a data source's list from its address.

@@ -81,6 +81,8 @@ impl Fit<'_> {
         match key {
             Key::Inferred => true,
             Key::Extra => false,
+            // It changes no attribute, so `references` applies it after the lock.
+            Key::Reference => false,
             Key::From => self.converts(Direction::FromResponse) && self.has_properties(),
             Key::To => self.converts(Direction::ToRequest) && self.has_properties(),
             Key::As if is_exact(self.rule) => wire_form::fits(attribute),

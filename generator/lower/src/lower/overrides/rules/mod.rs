@@ -10,6 +10,7 @@ mod corrections;
 mod fit;
 mod index;
 mod mentions;
+mod references;
 mod structure;
 mod twins;
 mod unshaped;
@@ -25,7 +26,7 @@ use crate::model::{Attribute, AttributeMap, Kind, Provider, Reason};
 use crate::openapi::{Api, Schema};
 use crate::source::Position;
 use std::cell::{Cell, RefCell};
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
 /// The kind of type that has the attributes.
@@ -57,6 +58,8 @@ struct Tracked<'a> {
     matched: RefCell<BTreeSet<(String, String)>>,
     /// The resources in which a key such as `from` has shaped an attribute.
     placed_in: RefCell<BTreeSet<String>>,
+    /// For a rule with `reference`, the addresses that it has matched, by type.
+    referring: RefCell<BTreeMap<String, BTreeSet<String>>>,
 }
 
 impl Tracked<'_> {
@@ -110,6 +113,7 @@ impl<'a> Rules<'a> {
             fitted: RefCell::default(),
             matched: RefCell::default(),
             placed_in: RefCell::default(),
+            referring: RefCell::default(),
         };
         Self {
             api,
@@ -419,6 +423,7 @@ impl Settings<'_> {
         });
         let matching: Vec<_> = matching.collect();
         self.record_write_only(&matching, address);
+        self.record_references(&matching, address, attribute);
         let own = self.entry_at(address);
         let target = fit::Target {
             root,

@@ -90,7 +90,7 @@ impl MappedDecisions {
         let mut mapped = Self::default();
         match key {
             // These change none of the decisions, or are handled elsewhere.
-            Key::Block | Key::Inferred | Key::KeptBy => {}
+            Key::Block | Key::Inferred | Key::KeptBy | Key::Reference => {}
             Key::Rename => mapped.name = true,
             // Another property may have another type.
             Key::From | Key::To => (mapped.location, mapped.kind) = (true, true),

@@ -1,11 +1,9 @@
-//! Finds the target of a reference anywhere in the API, by the names of collections, path parameters and types. The live
-//! test uses these targets, because the server then judges them.
+//! Finds the target of a reference anywhere in the API, by the names of collections, path parameters and types.
 
-use super::parents::{Prefix, shape};
-use super::{Evidence, Name, Site, element, is_amount, is_collapsed, is_id, is_in_path};
-use crate::model::{Attribute, Fact, Kind, Presence, Provider, Resource};
+use super::sites::{Name, Site};
+use crate::model::reference::{Prefix, element, is_amount, is_collapsed, is_id, is_in_path, shape};
+use crate::model::{Fact, Kind, Presence, Provider, ReferenceEvidence as Evidence, Resource};
 use crate::naming::{self, fold};
-use crate::view::name::without_prefix;
 use std::collections::{BTreeMap, BTreeSet};
 use tfsdk_conventions::id;
 
@@ -90,16 +88,12 @@ fn own_parameters(resource: &Resource) -> impl Iterator<Item = &str> {
 }
 
 impl<'a> Argument<'a> {
-    pub fn new(
-        provider: &'a Provider,
-        owner: &str,
-        site: Site<'_>,
-        attribute: &Attribute,
-    ) -> Option<Self> {
+    pub fn new(provider: &'a Provider, owner: &str, site: &Site<'_>) -> Option<Self> {
+        let attribute = site.attribute;
         let (owner, resource) = provider.resources.get_key_value(owner)?;
         let mut parameters = resource.operations.create.path_parameters.values();
-        let is_in_path = site.object.is_empty()
-            && (is_in_path(attribute) || parameters.any(|one| one == site.name));
+        let is_in_path = site.is_top_level()
+            && (is_in_path(attribute) || parameters.any(|one| one == site.name()));
         let mut name = Name::of(site);
         // In a body, `username` is as often the object's own name as a user's.
         if is_in_path
@@ -111,7 +105,7 @@ impl<'a> Argument<'a> {
         {
             name.whole = format!("{stem}_name");
         }
-        let is_number = *element(&attribute.kind) == Kind::Integer && !is_amount(site.name);
+        let is_number = *element(&attribute.kind) == Kind::Integer && !is_amount(site.name());
         Some(Self {
             provider,
             owner,
@@ -119,10 +113,10 @@ impl<'a> Argument<'a> {
             is_in_path,
             is_required: is_in_path
                 || attribute.is(Fact::Needed)
-                || attribute.presence == Presence::Required && site.object.is_empty(),
-            is_id: is_number || is_id(site.name, attribute),
+                || attribute.presence == Presence::Required && site.is_top_level(),
+            is_id: is_number || is_id(site.name(), attribute),
             is_object: is_collapsed(attribute)
-                || !site.object.is_empty() && id::PLAIN.contains(&site.name),
+                || !site.is_top_level() && id::PLAIN.contains(&site.name()),
         })
     }
 
@@ -156,8 +150,13 @@ impl<'a> Argument<'a> {
         }
     }
 
+    /// Whether its values can only be ids.
+    pub fn is_id(&self) -> bool {
+        self.is_id
+    }
+
     /// Whether it is the `parent` or `parent_folder` of a folder.
-    fn is_own_parent(&self) -> bool {
+    pub fn is_own_parent(&self) -> bool {
         let rest = self.name.stem().strip_prefix("parent");
         !self.is_required
             && self.name.key().is_none_or(|key| !id::is_name(key))
@@ -216,8 +215,7 @@ impl<'a> Argument<'a> {
             .zip(&path)
             .take_while(|(a, b)| a == b)
             .count();
-        let [owner, short] =
-            [self.owner, type_name].map(|name| without_prefix(&self.provider.name, name));
+        let [owner, short] = [self.owner, type_name].map(|name| self.provider.without_prefix(name));
         let scope = short.strip_suffix(noun).filter(|one| one.ends_with('_'));
         let is_own_key = !self.is_in_path && own.key() == Some(&self.name.whole);
         Fit {

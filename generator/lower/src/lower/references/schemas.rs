@@ -1,5 +1,5 @@
-//! Finds the resource that an attribute refers to, for the registry pages: responses return the referenced object with
-//! that resource's schema.
+//! Finds the resource that an attribute refers to where responses return the referenced object with that resource's
+//! schema. It is the only evidence that needs the document, so the model keeps it as a fact.
 
 use crate::lexicon::references;
 use crate::lower::locked::{Body, Index};
@@ -12,8 +12,13 @@ use tfsdk_conventions::id;
 use tfsdk_conventions::is_listed;
 
 /// Records a `Fact::RefersTo` reason for each attribute whose object has the schema of exactly one resource.
-pub fn add(api: &Api, index: &Index, provider: &mut Provider, only: Option<&str>) {
+pub fn add(api: &Api, provider: &mut Provider, only: Option<&str>) {
     let is_wanted = |name: &str| only.is_none_or(|only| only == name);
+    for (name, resource) in &mut provider.resources {
+        if is_wanted(name) {
+            resource.reasons.retain(|reason| !reason.is(Fact::RefersTo));
+        }
+    }
     let mut wanted = provider
         .resources
         .iter()
@@ -21,16 +26,13 @@ pub fn add(api: &Api, index: &Index, provider: &mut Provider, only: Option<&str>
     if wanted.all(|(_, one)| candidates(one).next().is_none()) {
         return;
     }
-    let responses =
-        BTreeMap::from_iter(provider.resources.iter().filter_map(|(name, resource)| {
-            let read = resource
-                .operations
-                .read
-                .as_ref()
-                .filter(|_| resource.element.is_none())?;
-            let response = Body::response(api, index.operation(api, read), &read.unwraps);
-            Some((name.clone(), (entity(api, &response), response)))
-        }));
+    let index = Index::new(api);
+    let mut responses = BTreeMap::new();
+    for (name, resource) in &provider.resources {
+        if let Some(response) = response(api, &index, resource) {
+            responses.insert(name.clone(), (entity(api, &response), response));
+        }
+    }
     let mut owners: BTreeMap<&String, Vec<&String>> = BTreeMap::new();
     for (name, (entity, _)) in &responses {
         let is_link = Fact::Association.is_among(&provider.resources[name].reasons);
@@ -43,8 +45,7 @@ pub fn add(api: &Api, index: &Index, provider: &mut Provider, only: Option<&str>
             continue;
         };
         let found = candidates(resource).filter_map(|(address, place)| {
-            let value = response.at(api, place);
-            let entity = entity(api, &value).or_else(|| entity(api, &value.elements(api)))?;
+            let entity = entity_at(api, response, place)?;
             let [target] = owners.get(&entity)?[..] else {
                 return None;
             };
@@ -56,6 +57,27 @@ pub fn add(api: &Api, index: &Index, provider: &mut Provider, only: Option<&str>
         let found = Vec::from_iter(found.filter(|one| !resource.reasons.contains(one)));
         resource.reasons.extend(found);
     }
+}
+
+/// What the schemas of the objects stand for whose keys the resource's attributes hold.
+pub fn referenced_entities(api: &Api, index: &Index, resource: &Resource) -> Vec<String> {
+    let Some(response) = response(api, index, resource) else {
+        return Vec::new();
+    };
+    candidates(resource)
+        .filter_map(|(_, place)| entity_at(api, &response, place))
+        .collect()
+}
+
+fn response(api: &Api, index: &Index, resource: &Resource) -> Option<Body> {
+    let read = resource.operations.read.as_ref()?;
+    let is_own = resource.element.is_none();
+    is_own.then(|| Body::response(api, index.operation(api, read), &read.unwraps))
+}
+
+fn entity_at(api: &Api, response: &Body, place: &str) -> Option<String> {
+    let value = response.at(api, place);
+    entity(api, &value).or_else(|| entity(api, &value.elements(api)))
 }
 
 /// The addresses of attributes that hold the key of a nested object, each with the place of that object in responses.

@@ -1,18 +1,14 @@
-//! Finds a type's parent resources from its path, for pages, tests and `gen import`. In `POST /hives/{hive_id}/frames`,
-//! `hive_id` refers to the resource that is read at `/hives/{id}`.
+//! Finds the resources above a path: that of `POST /hives/{hive_id}/frames` begins with the path of the resource that is
+//! read at `/hives/{id}`.
 
+use super::{ReferenceEvidence, Target};
 use crate::model::{
-    Action, AttributeMap, DataSource, Ephemeral, Fact, Kind, Operation, Presence, Provider,
-    Resource,
+    Action, AttributeMap, DataSource, Ephemeral, Fact, Operation, Presence, Provider, Resource,
 };
 use std::collections::BTreeMap;
 use tfsdk_conventions::Template;
-use tfsdk_conventions::id;
 
-/// A resource's type name and one of its attributes.
-pub type Target<'a> = (&'a str, &'a str);
-
-/// A block that an example is written for.
+/// A type of any kind, with its arguments and its first request.
 pub struct Subject<'a> {
     pub type_name: &'a str,
     pub attributes: &'a AttributeMap,
@@ -61,6 +57,13 @@ impl<'a> Subject<'a> {
             from_provider: &one.from_provider,
             owns_path: false,
         }
+    }
+
+    /// Whether every request has a value for the argument.
+    pub fn needs(&self, name: &str) -> bool {
+        self.attributes.get(name).is_some_and(|argument| {
+            argument.presence == Presence::Required || self.from_provider.contains_key(name)
+        })
     }
 }
 
@@ -203,24 +206,24 @@ impl<'a> Parents<'a> {
             .unwrap_or(parent)
     }
 
-    /// Maps each argument that fills a path parameter to the resource that it addresses.
-    pub(crate) fn of<'s>(&self, subject: &Subject<'s>) -> BTreeMap<&'s str, Target<'a>> {
-        let all = self.ancestors(subject.type_name, subject.operation, !subject.owns_path);
-        let keys = all.into_iter().filter_map(|mut one| {
-            let (own, theirs) = one.attributes.pop()?;
-            // The child's path may take the name of a parent that is itself addressed by its id.
-            let name = super::implied_key(subject.attributes.get(own)?)
-                .filter(|_| id::OPAQUE.contains(&theirs));
-            let mut all = self.provider.resources[one.type_name].attributes.keys();
-            let name = all.find(|one| Some(one.as_str()) == name);
-            Some((own, (one.type_name, name.map_or(theirs, String::as_str))))
-        });
-        keys.filter(|(name, target)| self.fits(subject, name, *target))
-            .collect()
+    /// Maps each argument that fills a path parameter to the resource that the model has as its target.
+    pub fn of<'s>(&self, subject: &Subject<'s>) -> BTreeMap<&'s str, Target<'a>> {
+        let provider = self.provider;
+        let mut prefixes = Prefix::all(subject.operation);
+        prefixes.pop_if(|_| subject.owns_path && ends_in_parameter(subject.operation));
+        let names = prefixes.pop().unwrap_or_default().attributes;
+        let parent = |name: &'s str| {
+            let reference = provider.reference(subject.type_name, name)?;
+            let is_parent = reference.evidence >= ReferenceEvidence::Path
+                && reference.resource != subject.type_name
+                && subject.needs(name);
+            is_parent.then(|| (name, reference.target()))
+        };
+        names.into_iter().filter_map(parent).collect()
     }
 
     /// The nearest resource whose path is a prefix of that of `resource`.
-    pub(crate) fn nearest(&self, type_name: &str, resource: &Resource) -> Option<&'a str> {
+    pub fn nearest(&self, type_name: &str, resource: &Resource) -> Option<&'a str> {
         self.above(
             type_name,
             &resource.operations.create,
@@ -229,7 +232,7 @@ impl<'a> Parents<'a> {
     }
 
     /// The nearest resource whose path is a prefix of that of `operation`, or equals it if `may_be_same`.
-    pub(crate) fn above(
+    pub fn above(
         &self,
         type_name: &str,
         operation: &Operation,
@@ -243,33 +246,6 @@ impl<'a> Parents<'a> {
         let inner = Prefix::all(operation).len() - usize::from(ends_in_parameter(operation));
         (nearest.attributes.len() >= inner).then_some(nearest.type_name)
     }
-
-    fn fits(&self, subject: &Subject, name: &str, (parent, key): Target) -> bool {
-        let key = self.provider.resources[parent].attributes.get(key);
-        subject
-            .attributes
-            .get(name)
-            .zip(key)
-            .is_some_and(|(own, key)| {
-                let is_needed =
-                    own.presence == Presence::Required || subject.from_provider.contains_key(name);
-                is_needed && converts(&key.kind, &own.kind) && !key.write_only
-            })
-    }
-}
-
-/// Whether Terraform turns every value of the first type into one of the second.
-pub fn converts(from: &Kind, to: &Kind) -> bool {
-    matches!(
-        (from, to),
-        (
-            Kind::String | Kind::Scalar(_),
-            Kind::String | Kind::Scalar(_)
-        ) | (
-            Kind::Integer | Kind::Number,
-            Kind::String | Kind::Integer | Kind::Number | Kind::Scalar(_)
-        )
-    )
 }
 
 fn segments(operation: &Operation) -> impl Iterator<Item = &str> {

@@ -1,14 +1,6 @@
-//! The resources that an argument can refer to, and the nouns that their paths spell.
+//! The nouns that the paths of possible targets spell.
 
-use crate::model::{Fact, Provider, Resource};
 use crate::naming;
-
-/// The resources that have a key of their own, with their type names.
-pub(super) fn possible_targets(provider: &Provider) -> impl Iterator<Item = (&str, &Resource)> {
-    let all = provider.resources.iter();
-    all.filter(|(_, one)| !one.import.is_empty() && !Fact::Association.is_among(&one.reasons))
-        .map(|(name, resource)| (name.as_str(), resource))
-}
 
 /// Where the segments of `path` begin that spell `noun`, as `ssh/keys` does `ssh_key`.
 pub(super) fn collection(path: &[&str], noun: &str) -> Option<usize> {

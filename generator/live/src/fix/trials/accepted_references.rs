@@ -1,0 +1,70 @@
+//! Finds the `reference` lines for the targets that `gen` had only guessed, once the server has accepted their ids.
+//!
+//! The test creates a shelf for the string `shelf`. If a read then shows its key, `--fix` writes
+//! `shelf: {reference: shelf.id}`, so that the page names the target too.
+
+use super::{Kind, Line, ResourceTest};
+use crate::fix::derive::Fix;
+use crate::outcome::Step;
+use crate::plan::TestPlan;
+
+impl ResourceTest<'_, '_> {
+    /// They change no request, so they get no trial.
+    pub(super) fn accepted_references(&self) -> Vec<Fix> {
+        let Some(test_plan) = self.test_plan().filter(|_| !self.is_stopped()) else {
+            return Vec::new();
+        };
+        let mut fixes = Vec::new();
+        for path in test_plan.references.keys() {
+            if self.has_stored_target(&test_plan, path) {
+                fixes.extend(self.reference_line(&test_plan, path));
+            }
+        }
+        let fixer = self.fixer.borrow();
+        fixes.retain(|fix| fixer.may_write() && fixer.can_add(self.type_name, fix));
+        drop(fixer);
+        let mut lines = self.best.lines.clone();
+        lines.extend(
+            fixes
+                .iter()
+                .map(|fix| Line::new(fix.clone(), Kind::Observed)),
+        );
+        if fixes.is_empty() || self.rebuild(&lines).is_none() {
+            return Vec::new();
+        }
+        fixes
+    }
+
+    /// Whether a read has shown the key of a test object, and no value of the overrides, in the argument.
+    fn has_stored_target(&self, test_plan: &TestPlan, path: &str) -> bool {
+        let outcome = &self.best.outcome;
+        let steps = [Step::Create, Step::Update];
+        !test_plan.is_overridden(path)
+            && test_plan.pair(path).is_none()
+            && steps.iter().any(|step| outcome.is_proven(*step, path))
+            && !steps.iter().any(|step| outcome.has_failed(*step, path))
+    }
+
+    /// `None` unless the model has the target that the test has used, and as tentative.
+    fn reference_line(&self, test_plan: &TestPlan, path: &str) -> Option<Fix> {
+        let (analysis, used) = (&self.best.analysis, test_plan.references.get(path)?);
+        let mut all = analysis.model.references.get(self.type_name)?.iter();
+        let (_, guess) = all.find(|(address, guess)| {
+            crate::body::is_within(address, path)
+                && guess.tentative
+                && guess.target() == (used.type_name.as_str(), used.attribute.as_str())
+        })?;
+        let name = analysis.short(&guess.resource);
+        let evidence = format!(
+            "the server has accepted the `{}` of a `{name}`",
+            guess.attribute
+        );
+        let target = format!("{name}.{}", guess.attribute);
+        Some(Fix::attribute(
+            &used.address(path),
+            "reference",
+            target,
+            &evidence,
+        ))
+    }
+}
