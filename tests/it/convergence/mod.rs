@@ -6,6 +6,7 @@ mod addressing;
 pub(crate) mod api;
 mod argument_rules;
 mod canonical_forms;
+mod cascades;
 mod cleared_elements;
 mod coincidences;
 mod constraints;

@@ -39,6 +39,14 @@ pub fn surface(model: &Provider) -> Vec<String> {
         }
         lines.push(format!("{name} import: {}", resource.import.join("/")));
         lines.extend(waits(name, resource));
+        if let Some(cascades) = model.cascades(name) {
+            lines.extend(cascades.children.iter().map(|child| {
+                format!(
+                    "{name} cascades to {}.{} = {}, unless {}",
+                    child.resource, child.attribute, child.parent_attribute, cascades.forced_by
+                )
+            }));
+        }
         if let Some(mark) = &resource.soft_delete {
             lines.push(format!(
                 "{name} is gone: {} is {}",
