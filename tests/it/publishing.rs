@@ -1,6 +1,7 @@
 //! What surrounds the code of a generated crate: pages, examples, scripts, and hand-written files.
 
 mod additions;
+mod arguments;
 mod descriptions;
 mod first_pages;
 mod handwritten;

@@ -7,6 +7,7 @@ mod companions;
 mod controls;
 mod cost;
 mod elements;
+mod examples;
 mod expressions;
 mod fix;
 mod hooks;

@@ -1,6 +1,6 @@
 //! What the pages make of a document's descriptions, examples and tags.
 
-use super::assert_has;
+use super::{GENERATE, Repository, assert_has};
 use crate::golden::{model_of, sdk};
 use generator::files::FileSet;
 use generator::generate;
@@ -63,12 +63,12 @@ fn a_reference_is_described_by_its_target_and_not_by_the_text_of_that_schema() {
         let page = page("", path);
         assert_has(
             &page,
-            &["`home_id` (Number) The ID of the home ([`green_site`](../resources/site.md))."],
+            &["`home_id` (Number) The `id` of a [`green_site`](../resources/site.md)."],
         );
         assert_has(
             &page,
             &[
-                "`former_id` (Number) The ID of the former ([`green_site`]",
+                "`former_id` (Number) The `id` of a [`green_site`]",
                 "The ID of the site at Weatherwatch.\n",
             ],
         );
@@ -80,7 +80,7 @@ fn a_reference_is_described_by_its_target_and_not_by_the_text_of_that_schema() {
     let mapping = "resources: {plot: {attributes: {home_id: {description: Where it lies.}}}}";
     assert_has(
         &page(mapping, "resources/plot"),
-        &["(Number) Where it lies. See [`green_site`](../resources/site.md)."],
+        &["(Number) Where it lies. The `id` of a [`green_site`](../resources/site.md)."],
     );
 }
 
@@ -186,6 +186,36 @@ fn more_than_thirty_types_are_grouped_by_their_tags_unless_the_mapping_does_it()
             "{path}"
         );
     }
+}
+
+#[test]
+fn the_lock_keeps_the_categories_but_not_those_of_the_mapping() {
+    let repository = Repository(tempfile::tempdir().expect("a folder"));
+    let generate = |count: usize, mapping: &str, flags: &str| {
+        repository.write("openapi.yaml", &tagged(count));
+        repository.write("mapping.yaml", &format!("version: 7\n{mapping}"));
+        let command = format!(
+            "{GENERATE} --mapping mapping.yaml --sdk https://git.example/sdk#abc123 {flags}"
+        );
+        repository.shell(&command, 0);
+    };
+    let category = |name: &str| {
+        let page = repository.read(&format!("docs/resources/{name}.md"));
+        let line = page.lines().find(|line| line.starts_with("subcategory: "));
+        line.unwrap_or_default().replace("subcategory: ", "")
+    };
+    generate(15, "resources: {c_pot: {docs: {category: Own}}}", "");
+    let page = repository.read("docs/resources/a_pot.md");
+
+    generate(16, "", "");
+    assert_eq!(repository.read("docs/resources/a_pot.md"), page);
+    assert_eq!([category("c_pot"), category("p_pot")], ["", ""]);
+
+    generate(16, "", "--update");
+    assert_eq!(category("a_pot"), "\"Raised Beds\"");
+
+    generate(17, "", "");
+    assert_eq!(category("q_pot"), "\"Raised Beds\"");
 }
 
 #[test]

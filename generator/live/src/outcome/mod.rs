@@ -9,6 +9,7 @@ pub use failure::{Cause, Checked, Failure};
 pub use groups::FailedGroup;
 pub use symptoms::Symptom;
 
+use crate::instance::Instance;
 use crate::table::Listed;
 use crate::table::outputs::OutputUpdate;
 use serde::Serialize;
@@ -191,6 +192,8 @@ pub struct Outcome {
     pub output_updates: BTreeMap<String, Vec<OutputUpdate>>,
     /// For a resource that refreshes from its list: some reads, each with the list's element.
     pub listed: Vec<Listed>,
+    /// The first object, if its create has worked.
+    pub first_object: Option<Instance>,
     /// Whether all steps were reached.
     pub is_finished: bool,
 }

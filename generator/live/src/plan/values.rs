@@ -3,9 +3,11 @@
 
 mod adjustments;
 mod constraints;
+mod example;
 mod formats;
 mod meaning;
 mod overrides;
+mod published;
 mod samples;
 
 pub use adjustments::{Adjustments, Demand};

@@ -63,6 +63,7 @@ impl ResourceTest<'_, '_> {
         fixes.retain(|fix| !shown.iter().any(|narrower| narrower.overlaps(fix)));
         fixes.extend(shown);
         fixes.extend(self.accepted_references());
+        fixes.extend(Box::pin(self.check_example()).await);
         self.context
             .add_to_log(self.type_name, || Observed::written(&fixes));
         let mut optional_lines = self.optional_lines();

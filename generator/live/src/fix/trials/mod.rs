@@ -23,6 +23,7 @@
 //! | Was a failure due to a test that ran at the same time? | `concurrency` |
 //! | Do two types own one value? | `conflicts` |
 //! | Does the delete of a parent take the object? | `cascades` |
+//! | Does the example on the page work? | `example` |
 //! | Which lines are written? | `conclusion` |
 //! | What does the report say of the others? | `remedies`, `missed_proofs`, `unwritten`, `optional_lines`, `describe` |
 //! | Which checks does the user accept or skip, or declare in the mapping? | `overrides` |
@@ -47,6 +48,7 @@ mod derived;
 mod describe;
 mod effect;
 mod evident;
+mod example;
 mod groups;
 mod harmful;
 mod line;
