@@ -13,6 +13,10 @@ const CALLS: &str = "
 const UUID: &str = "6f1c2a90-55aa-4c1e-9d3b-0a1b2c3d4e5f";
 
 fn import(words: &str) -> Project {
+    import_with(words, "version: 7")
+}
+
+fn import_with(words: &str, mapping: &str) -> Project {
     let all = json!({
         "racks": [{"id": "1", "name": "a", "site_id": "1"}, {"id": "2", "name": "b", "site_id": "9"}, {"id": UUID, "name": "c", "site_id": "9"}],
         "sites": [{"id": "1", "name": "oslo", "rack_ids": ["1", "2"], "note": "2", "subject": UUID}],
@@ -28,8 +32,9 @@ fn import(words: &str) -> Project {
         (200, found.unwrap_or(list).clone())
     });
     let project = Project::new(&document(CALLS).to_string());
+    project.write("mapping.yaml", mapping);
     let output = project
-        .command(words)
+        .command(&format!("{words} --mapping mapping.yaml"))
         .env("GARDEN_ENDPOINT", &api.url)
         .output()
         .unwrap();
@@ -59,5 +64,19 @@ fn the_id_of_an_object_that_is_not_imported_stays() {
     assert_has(
         &import("import --type rack").read("imported/garden_rack.tf"),
         &["site_id = \"1\""],
+    );
+}
+
+#[test]
+fn the_mapping_states_and_denies_references() {
+    let mapping = "rules:
+  - {match: 'site:note', reference: rack}
+  - {match: 'site:subject', reference: false}";
+    assert_has(
+        &import_with("import", mapping).read("imported/garden_site.tf"),
+        &[
+            "note     = garden_rack.b.id",
+            &format!("subject  = \"{UUID}\""),
+        ],
     );
 }

@@ -22,6 +22,7 @@ mod seams;
 mod secrets;
 mod selectors;
 mod switches;
+mod targets;
 mod value_names;
 mod wire_forms;
 

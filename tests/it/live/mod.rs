@@ -37,6 +37,7 @@ mod screening;
 mod search;
 pub(crate) mod shop;
 mod stale;
+mod stated_references;
 mod suggestions;
 mod switches;
 mod together;

@@ -1,9 +1,10 @@
-//! Finds the `reference` lines for the targets that `gen` had only guessed, once the server has accepted their ids.
+//! Finds the `reference` lines for the targets that no page names yet, once the server has accepted their ids.
 //!
 //! The test creates a shelf for the string `shelf`. If a read then shows its key, `--fix` writes
 //! `shelf: {reference: shelf.id}`, so that the page names the target too.
 
 use super::{Kind, Line, ResourceTest};
+use crate::body;
 use crate::fix::derive::Fix;
 use crate::outcome::Step;
 use crate::plan::TestPlan;
@@ -45,25 +46,27 @@ impl ResourceTest<'_, '_> {
             && !steps.iter().any(|step| outcome.has_failed(*step, path))
     }
 
-    /// `None` unless the model has the target that the test has used, and as tentative.
+    /// `None` if the page has a target already, or the mapping says that there is none.
     fn reference_line(&self, test_plan: &TestPlan, path: &str) -> Option<Fix> {
-        let (analysis, used) = (&self.best.analysis, test_plan.references.get(path)?);
-        let mut all = analysis.model.references.get(self.type_name)?.iter();
-        let (_, guess) = all.find(|(address, guess)| {
-            crate::body::is_within(address, path)
-                && guess.tentative
-                && guess.target() == (used.type_name.as_str(), used.attribute.as_str())
-        })?;
-        let name = analysis.short(&guess.resource);
-        let evidence = format!(
-            "the server has accepted the `{}` of a `{name}`",
-            guess.attribute
-        );
-        let target = format!("{name}.{}", guess.attribute);
+        let (model, used) = (&self.best.analysis.model, test_plan.references.get(path)?);
+        let address = used.address(path);
+        let mut published = model.references_of(self.type_name);
+        let is_decided = published.any(|(own, _)| body::is_within(own, &address))
+            || model
+                .resources
+                .get(self.type_name)?
+                .denies_reference(&address);
+        // The test may also have a form of the overrides as the target, or a parent's parent from the parent.
+        let is_plain = model.resources.contains_key(&used.type_name) && !used.is_placeholder;
+        if is_decided || !is_plain {
+            return None;
+        }
+        let (name, key) = (model.without_prefix(&used.type_name), &used.attribute);
+        let evidence = format!("the server has accepted the `{key}` of a new `{name}`");
         Some(Fix::attribute(
-            &used.address(path),
+            &address,
             "reference",
-            target,
+            format!("{name}.{key}"),
             &evidence,
         ))
     }

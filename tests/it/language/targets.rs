@@ -1,0 +1,128 @@
+//! The model's references: what is inferred, what `reference` states, and that the line changes nothing else.
+
+use super::*;
+use generator::model::ReferenceEvidence;
+
+const CALLS: &str = "crud /shelves name!,slug Shelf=id,name,slug
+    crud /shelves/{shelf_id}/boxes name! Box=id,name
+    crud /specs name! Spec=id,name
+    crud /widgets name!,shelf_id,shelf,place,places[],spec@Spec Widget=id,name,shelf_id,shelf,place,places[],spec@Spec";
+
+fn model(mapping: &str) -> Provider {
+    regenerated(None, &document(CALLS), mapping)
+}
+
+fn with_entries(entries: &str) -> Provider {
+    model(&mapping(7, &format!("attributes: {{{entries}}}")))
+}
+
+/// `acme_shelf.id` for the attribute of a widget; empty unless a page may name it.
+fn target(model: &Provider, address: &str) -> String {
+    let reference = model.reference("acme_widget", address);
+    let spelled = reference.map(|found| format!("{}.{}", found.resource, found.attribute));
+    spelled.unwrap_or_default()
+}
+
+#[test]
+fn names_and_paths_give_references_also_without_pages() {
+    for mapping in ["version: 7", "version: 7\ngenerate: {docs: false}"] {
+        let model = model(mapping);
+        assert_eq!(target(&model, "shelf_id"), "acme_shelf.id");
+        assert_eq!(target(&model, "place"), "");
+        assert!(model.references["acme_widget"]["shelf"].tentative);
+        assert_eq!(target(&model, "shelf"), "");
+        let parent = &model.references["acme_box"]["shelf_id"];
+        assert_eq!(parent.target(), ("acme_shelf", "id"));
+        assert_eq!(parent.evidence, ReferenceEvidence::Path);
+    }
+}
+
+#[test]
+fn only_a_number_that_is_no_count_is_published_by_its_bare_name() {
+    for (schema, expected) in [
+        (
+            json!({"type": "integer", "description": "Restricts the offer."}),
+            "acme_shelf.id",
+        ),
+        (json!({"type": "integer", "maximum": 9}), ""),
+    ] {
+        let mut document = document(
+            "crud /shelves name! Shelf=id,name\ncrud /widgets Widget=id,shelf Widget=id,shelf",
+        );
+        let schemas = &mut document["components"]["schemas"];
+        schemas["Shelf"]["properties"]["id"] = json!({"type": "integer", "readOnly": true});
+        schemas["Widget"]["properties"]["shelf"] = schema;
+        let model = regenerated(None, &document, "version: 7");
+        assert_eq!(target(&model, "shelf"), expected);
+    }
+}
+
+#[test]
+fn an_entry_states_or_denies_a_target() {
+    let model = with_entries(
+        "place: {reference: shelf.slug, rename: home}, places: {reference: acme_shelf}, shelf_id: {reference: false}",
+    );
+    assert_eq!(target(&model, "home"), "acme_shelf.slug");
+    assert_eq!(target(&model, "places"), "acme_shelf.id");
+    assert_eq!(model.possible_reference("acme_widget", "shelf_id"), None);
+}
+
+#[test]
+fn an_entry_takes_precedence_over_rules_and_a_later_rule_over_an_earlier_one() {
+    let rules = "rules:
+  - {match: 'widget:{place,places,shelf}', reference: spec}
+  - {match: '*:place*', where: {type: array}, reference: shelf}";
+    let model = model(&(mapping(7, "attributes: {shelf: {reference: shelf.name}}") + rules));
+    assert_eq!(target(&model, "place"), "acme_spec.id");
+    assert_eq!(target(&model, "places"), "acme_shelf.id");
+    assert_eq!(target(&model, "shelf"), "acme_shelf.name");
+}
+
+#[test]
+fn a_stated_parent_stays_a_parent() {
+    let model = model("rules: [{match: 'box:shelf_id', reference: shelf.slug}]");
+    let parent = &model.references["acme_box"]["shelf_id"];
+    assert_eq!(parent.target(), ("acme_shelf", "slug"));
+    assert_eq!(parent.evidence, ReferenceEvidence::Path);
+}
+
+#[test]
+fn the_line_changes_no_attribute_and_no_lock_keeps_it() {
+    let without = mapping(7, "at: /widgets");
+    let (plain, stated) = (model(&without), with_entries("place: {reference: shelf}"));
+    let [before, after] = [&plain, &stated].map(|model| &model.resources["acme_widget"].attributes);
+    assert_eq!(before, after);
+    let later = regenerated(Some(&stated), &document(CALLS), &without);
+    assert_eq!(later.references, plain.references);
+}
+
+#[test]
+fn a_wrong_line_is_an_error() {
+    for (entry, expected) in [
+        (
+            "place: {reference: shelve}",
+            "the provider has no resource `shelve`",
+        ),
+        (
+            "place: {reference: shelf.code}",
+            "`shelf` has no string or number `code`",
+        ),
+        (
+            "plase: {reference: shelf}",
+            "`widget` has no attribute `plase`",
+        ),
+        (
+            "place: {reference: shelf, type: bool}",
+            "it cannot hold a key",
+        ),
+        ("place: {reference: true}", "`shelf.slug`, or `false`"),
+    ] {
+        let mapping = mapping(7, &format!("attributes: {{{entry}}}"));
+        let (model, messages) = lowered(&document(CALLS), &mapping);
+        assert!(model.is_none(), "{entry}");
+        assert!(
+            format!("{messages:?}").contains(expected),
+            "{entry}: {messages:#?}"
+        );
+    }
+}
