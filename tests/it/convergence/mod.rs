@@ -46,6 +46,7 @@ mod outcomes;
 mod page_or_array;
 mod refreshing;
 mod refusals;
+mod rejected_arguments;
 mod releases;
 mod repairs;
 mod replacing;

@@ -8,7 +8,7 @@ use crate::action::{
 use crate::deferral::Deferred;
 use crate::proto6::service::Service;
 use crate::schema::{Attribute, Block, Schema, implied_type};
-use crate::{Diagnostics, Value};
+use crate::{AttributePath, Diagnostics, Type, Value};
 use async_trait::async_trait;
 use futures_util::StreamExt;
 use std::sync::Arc;
@@ -27,7 +27,9 @@ impl ActionType<Till> for Brew {
     }
 
     fn schema(&self) -> Schema {
-        Schema::new(Block::new().attribute("how", Attribute::string().required()))
+        let spices = Attribute::map(Type::String).optional().sensitive();
+        let block = Block::new().attribute("how", Attribute::string().required());
+        Schema::new(block.attribute("spices", spices))
     }
 
     fn action(&self, data: Option<Arc<Till>>) -> Box<dyn Action> {
@@ -88,6 +90,13 @@ impl Action for Brewing {
                 request.context.logger().add_secret("hunter2");
                 request.progress.send("with hunter2").await;
             }
+            "spills" => {
+                let path = AttributePath::root().attribute("spices").key("saffron");
+                let detail = format!("`{path}` is stale.");
+                response
+                    .diagnostics
+                    .attribute_error(path, "Spilled", detail);
+            }
             "long" => {
                 for minute in 0..100 {
                     request
@@ -104,7 +113,8 @@ impl Action for Brewing {
 
 fn config(how: &str) -> Option<proto::DynamicValue> {
     let wanted = implied_type(&ActionType::<Till>::schema(&Brew).block);
-    wire(&Value::object([("how", Value::from(how))]), &wanted)
+    let config = Value::object([("how", Value::from(how)), ("spices", Value::Null)]);
+    wire(&config, &wanted)
 }
 
 fn order(how: &str) -> Request<proto::invoke_action::Request> {
@@ -148,6 +158,16 @@ async fn progress_tells_no_secret_of_the_log() {
     let (service, _) = shop::open().await;
     let (lines, _) = invoke(&service, "tells").await;
     assert_eq!(lines, ["boiling", "with ***"]);
+}
+
+#[tokio::test]
+async fn the_end_shows_no_key_of_a_sensitive_map() {
+    let (service, _) = shop::open().await;
+    let (_, end) = invoke(&service, "spills").await;
+    assert!(
+        end.contains("`spices[*]` is stale.") && !end.contains("saffron"),
+        "{end}"
+    );
 }
 
 #[tokio::test]
