@@ -5,6 +5,7 @@
 //! | Stated difference | In the comparison |
 //! | --- | --- |
 //! | A map's order has no meaning | Arrays of objects, and the writes of a step, are sorted |
+//! | Nor does it change a map's state | An update that sends nothing, and only sorts the state's list, may be no change |
 //! | A map keeps an order that a read has given it | It then ends at an apply that fails, perhaps at another element |
 //! | An import cannot see the configuration, so the next plan has the version | That plan may be an update |
 //! | No refresh reads a twin | It ends if a refresh has changed the stored secret |
@@ -40,6 +41,8 @@ struct Event {
     state: String,
     /// No apply has succeeded since the last import.
     is_imported: bool,
+    /// It is a plan whose apply has only sorted a list in the state.
+    only_sorts: bool,
     leaks: bool,
 }
 
@@ -58,6 +61,8 @@ pub struct History {
     shared_with_twins: usize,
     /// The same for a run with maps.
     shared_with_maps: usize,
+    /// Whether the last refresh has left a list in another order than a map has.
+    is_unsorted: bool,
     was_unsorted: bool,
     is_imported: bool,
 }
@@ -74,6 +79,7 @@ impl History {
             events: Vec::new(),
             shared_with_twins: usize::MAX,
             shared_with_maps: usize::MAX,
+            is_unsorted: false,
             was_unsorted: false,
             is_imported: false,
         }
@@ -95,7 +101,8 @@ impl History {
     }
 
     pub fn note_refresh(&mut self, before: &Json, after: &Json) {
-        self.was_unsorted |= !spelling::is_sorted(after);
+        self.is_unsorted = !spelling::is_sorted(after);
+        self.was_unsorted |= self.is_unsorted;
         let [old, new] = [before, after].map(|state| values(state, &self.secrets));
         let is_stand_in = |text: &str| text.contains("**") || text.contains("$2");
         let has_new = new.difference(&old).any(|(_, text)| !is_stand_in(text));
@@ -151,8 +158,12 @@ impl History {
             stops: std::mem::take(&mut self.stops),
             state,
             is_imported: self.is_imported,
+            only_sorts: false,
             leaks,
         });
+        if let [.., plan, apply] = &mut self.events[..] {
+            plan.only_sorts = self.is_unsorted && apply.is_empty_apply();
+        }
         self.is_imported = step == Step::Import || self.is_imported && !is_applied;
     }
 
@@ -210,7 +221,10 @@ impl History {
             {
                 break;
             }
-            if expected.map(Event::outcome) != found.map(Event::outcome) {
+            let spares_sorting = other.spelling.lists == Lists::Maps
+                && expected.is_some_and(|event| event.only_sorts)
+                && found.is_some_and(|event| event.step == Step::Plan(Some(Action::NoOp)));
+            if !spares_sorting && expected.map(Event::outcome) != found.map(Event::outcome) {
                 let [expected, found] = [expected, found].map(|event| {
                     event.map_or_else(|| "    nothing\n".to_owned(), Event::to_string)
                 });
