@@ -14,6 +14,7 @@ mod path_steps;
 mod paths;
 mod pins;
 mod placeholders;
+mod plans;
 mod references;
 mod repeated_writes;
 mod requests;

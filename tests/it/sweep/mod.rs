@@ -6,6 +6,7 @@
 //! `pinned` has the combinations that are too rare for a short run, `whole` the draws that others disturb,
 //! `inferred` the shapes on which mapping version 5 guesses, `objects` the lists whose objects have their own requests,
 //! `expressions` the conversions in jq, `canonical_forms` its equalities, `twins` the histories of a secret with a write-only twin, `spellings` the same draws with twins and maps,
+//! `outputs` the computed values that change with some arguments,
 //! and `claims` the comparison of sheets with what their providers do.
 //!
 //! `SEED` sets the first seed and `DRAWS` their number. `DRAWS=1` prints the document, the mapping, and each request and
@@ -27,6 +28,7 @@ mod key_lists;
 mod keys;
 mod mapping;
 mod objects;
+mod outputs;
 pub mod patch;
 mod pinned;
 mod report;

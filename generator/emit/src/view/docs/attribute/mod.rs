@@ -90,6 +90,9 @@ impl Owner<'_> {
         if entry.is_argument {
             rules::sentences(name, attribute).for_each(|one| append(&mut blocks, &one));
         }
+        if let Some(sentence) = rules::changes_with(attribute) {
+            append(&mut blocks, &sentence);
+        }
         blocks
     }
 

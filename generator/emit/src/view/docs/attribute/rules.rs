@@ -32,6 +32,15 @@ pub fn sentences(name: &str, attribute: &Attribute) -> impl Iterator<Item = Stri
         .chain(allowed_values(attribute))
 }
 
+/// The arguments whose updates make a computed value unknown, if not all do.
+pub fn changes_with(attribute: &Attribute) -> Option<String> {
+    if attribute.changes_with.is_empty() {
+        return None;
+    }
+    let arguments = code_series(&attribute.changes_with, "or");
+    Some(format!("An update changes it only with {arguments}."))
+}
+
 /// What a change does to the object of a list that has requests of its own, if it does not update that.
 fn effect_on_element(attribute: &Attribute) -> Option<String> {
     let text = if attribute.is(Fact::ElementKey) {
