@@ -40,7 +40,7 @@ pub fn lifecycle(provider: &Provider) -> LifecycleView {
 }
 
 pub fn cases(provider: &Provider) -> Cases {
-    let parents = super::references::parents::Parents::listed(provider);
+    let parents = crate::model::reference::Parents::listed(provider);
     let resources = provider.resources.iter().map(|(name, resource)| {
         (
             name.clone(),

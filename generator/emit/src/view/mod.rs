@@ -1,8 +1,7 @@
 //! Computes *views* from the model: structs of finished Rust, TOML and Markdown strings, which the templates print.
 //!
 //! Templates have no `if`, so an optional part is a `Vec` of length 0 or 1. `provider` assembles the crate from `rust`,
-//! which uses `docs`, which uses `examples`. `cases` computes the test data, and `references` looks up which resource
-//! an argument refers to.
+//! which uses `docs`, which uses `examples`. `cases` computes the test data.
 
 mod cases;
 mod docs;
@@ -12,8 +11,8 @@ mod kitchen_sink;
 mod manifest;
 mod name;
 mod provider;
-mod references;
 mod rust;
+mod site;
 #[cfg(test)]
 mod tests;
 

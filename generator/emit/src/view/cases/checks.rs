@@ -3,12 +3,12 @@
 
 use super::{present, reset};
 use crate::infer::{key, parameters};
+use crate::model::reference::{Parents, Subject};
 use crate::model::{
     self, Attribute, AttributeMap, Authentication, DataSource, Kind, Method, OnDestroy, Presence,
     Provider, Resource, Returned, Sent, Validator,
 };
 use crate::view::examples::sample;
-use crate::view::references::parents::{Parents, Subject};
 use serde_json::Value as Json;
 use std::collections::BTreeMap;
 use tfsdk_cases::{Case, Cases, Checks, Live, Lookup, ResourceChecks, Values, attribute};

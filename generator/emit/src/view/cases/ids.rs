@@ -1,8 +1,8 @@
 //! Gives each id in a test case a value of its own, so that a request with the wrong id finds nothing on the mock.
 
+use crate::model::reference;
 use crate::model::{Attribute, AttributeMap, Literal, Presence, Resource};
 use crate::view::examples::sample::{self, Sample};
-use crate::view::references;
 use gen_input::mapping::keys::SettingsKey;
 
 /// How many samples are tried for one id.
@@ -12,8 +12,8 @@ const MOST_TRIES: usize = 12;
 pub fn separate(resource: &Resource, attributes: &mut AttributeMap) {
     let mut ids = Vec::from_iter(attributes.iter_mut().filter(|(name, one)| {
         let is_id = resource.import.contains(name)
-            || references::is_in_path(one)
-            || references::is_id(name, one);
+            || reference::is_in_path(one)
+            || reference::is_id(name, one);
         is_id && one.presence == Presence::Required
     }));
     // The mapping's examples stay, and so does that of the outermost parent.

@@ -1,8 +1,8 @@
 //! Computes, for the test cases, how the sweeper (which deletes leftover test objects) lists a resource's objects, and
 //! by which attribute it recognises test objects.
 
+use crate::model::reference::{Parents, Prefix};
 use crate::model::{Kind, OnDestroy, Presence, Resource, Returned};
-use crate::view::references::parents::{Parents, Prefix};
 use tfsdk_cases::Listing;
 use tfsdk_conventions::id;
 

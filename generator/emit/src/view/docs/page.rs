@@ -6,9 +6,9 @@ use super::markdown::{Block, Links, parse, print, unformatted};
 use super::prose::{code, line, own_block, quoted, series};
 use super::schema::{self, Shown};
 use super::{Documentation, import, timeouts, wait_note};
+use crate::model::reference::Subject;
 use crate::model::{self, Fact, Page};
 use crate::view::PageView;
-use crate::view::references::parents::Subject;
 use tfsdk_conventions::control::{EXISTS, IGNORE_NOT_FOUND};
 use tfsdk_conventions::default_values;
 

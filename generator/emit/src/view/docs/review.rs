@@ -3,8 +3,8 @@
 use super::Documentation;
 use super::attribute::own_description;
 use super::lead::{LEAST_SHARED, introduction};
+use crate::model::reference::{has_reference_shape, is_in_path};
 use crate::model::{Attribute, AttributeMap, Fact, Provider, ReferenceEvidence};
-use crate::view::references::{has_reference_shape, is_in_path};
 use gen_input::mapping::keys::SettingsKey;
 use serde::Serialize;
 use std::collections::{BTreeSet, HashMap};

@@ -4,7 +4,7 @@ use super::attribute::{Entry, Owner, append};
 use super::markdown::{Block, print_item};
 use super::prose::{code, series};
 use crate::model::{Attribute, AttributeMap, Kind, Nesting, Presence, Returned, Scalar};
-use crate::view::references::Site;
+use crate::view::site::Site;
 use std::collections::BTreeMap;
 use std::fmt::Write as _;
 

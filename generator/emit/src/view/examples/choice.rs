@@ -2,9 +2,9 @@
 
 use super::literals;
 use super::sample::{Member, Sample, allowed, documented, members_with, nth};
+use crate::model::reference::is_id;
 use crate::model::{Attribute, AttributeMap, Fact, Kind, Presence, Returned, Sent, Validator};
 use crate::naming::fold;
-use crate::view::references::is_id;
 use gen_input::mapping::keys::SettingsKey;
 use serde_json::Value as Json;
 use std::collections::BTreeSet;

@@ -4,9 +4,9 @@
 
 use super::described;
 use super::sample::{self, Sample, allowed};
+use crate::model::reference;
 use crate::model::{Attribute, Attributes, Equality, Fact, Form, Kind, Literal, Validator};
 use crate::naming;
-use crate::view::references;
 use gen_input::mapping::keys::SettingsKey;
 use serde_json::Value as Json;
 use tfsdk_conventions::id;
@@ -94,7 +94,7 @@ pub fn realistic(name: &str, noun: &str, attribute: &Attribute, sample: &Sample)
 /// The document's example as one line, if it shows more than the type does. That of an id or an enum does not.
 pub fn illustration(name: &str, attribute: &Attribute) -> Option<String> {
     let example = attribute.example.as_ref()?;
-    let is_key = references::is_in_path(attribute) || references::is_id(name, attribute);
+    let is_key = reference::is_in_path(attribute) || reference::is_id(name, attribute);
     match (
         real_example(name, attribute).filter(|_| !is_key && allowed(attribute).is_none())?,
         example,

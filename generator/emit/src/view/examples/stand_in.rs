@@ -2,8 +2,8 @@
 
 use super::literals;
 use super::sample::{self, Sample};
+use crate::model::reference;
 use crate::model::{Attribute, Kind};
-use crate::view::references;
 use tfsdk_conventions::is_listed;
 
 /// The last words of arguments whose values only a program can make.
@@ -43,7 +43,7 @@ fn without_placeholder(attribute: &Attribute, sample: &Sample) -> Option<Sample>
     let is_time = sample
         .single()
         .is_some_and(|text| literals::is_time("", &text));
-    if attribute.example.is_none() || is_time || references::is_in_path(attribute) {
+    if attribute.example.is_none() || is_time || reference::is_in_path(attribute) {
         return Some(sample.clone());
     }
     let undocumented = Attribute {

@@ -9,11 +9,11 @@ use super::example::{self, named};
 use super::sample::{self, Member, Sample};
 use super::variables::Variables;
 use super::{choice, literals, stand_in, variant};
+use crate::model::reference::{self, Parents, Subject, Target};
 use crate::model::{self, Attribute, AttributeMap, Attributes, Fact, Kind, Presence, Validator};
 use crate::naming;
 use crate::view::name::without_prefix;
-use crate::view::references::parents::{Parents, Subject, Target};
-use crate::view::references::{self, References, Site};
+use crate::view::site::Site;
 use gen_input::mapping::keys::SettingsKey;
 use serde_json::{Value as Json, json};
 use std::collections::{BTreeMap, BTreeSet};
@@ -29,7 +29,6 @@ const DEEPEST_FILLED: usize = 4;
 pub struct Usage<'a> {
     provider: &'a model::Provider,
     pub parents: Parents<'a>,
-    pub references: References<'a>,
     /// Cached, since a resource's example is both in a file and on its page.
     resources: BTreeMap<&'a str, OnceLock<String>>,
 }
@@ -80,7 +79,6 @@ impl<'a> Usage<'a> {
         Self {
             provider,
             parents: Parents::new(provider),
-            references: References::new(provider),
             resources: provider
                 .resources
                 .keys()
@@ -122,16 +120,10 @@ impl<'a> Usage<'a> {
 
     /// The first optional arguments that the page links to another resource, one for each of those.
     fn optional_references<'n>(&self, type_name: &str, all: &'n AttributeMap) -> Vec<&'n str> {
-        let has_sibling = |name: &str| all.contains_key(name);
         let mut targets = BTreeSet::from([type_name]);
-        let linked = choice::independent(all).into_iter().filter(|(name, one)| {
-            let site = Site {
-                object: "",
-                name,
-                has_sibling: &has_sibling,
-            };
-            let target = self.references.target(type_name, site, one);
-            target.is_some_and(|(target, _)| targets.insert(target))
+        let linked = choice::independent(all).into_iter().filter(|(name, _)| {
+            let found = self.provider.reference(type_name, name);
+            found.is_some_and(|found| targets.insert(found.resource.as_str()))
         });
         linked
             .map(|(name, _)| name)
@@ -449,10 +441,10 @@ impl Configuration<'_> {
     ) -> Option<Sample> {
         let is_list = matches!(attribute.kind, Kind::List(_) | Kind::Set(_));
         sample.filter(|_| !needs_several(attribute))?;
-        let target = self
-            .usage
-            .references
-            .target(place.type_name, site, attribute)?;
+        let provider = self.usage.provider;
+        let target = provider
+            .reference(place.type_name, &site.address())?
+            .target();
         let most = if self.is_dispensable(site.name, place) {
             MOST_BEFORE_OPTIONAL
         } else {
@@ -481,6 +473,6 @@ fn is_known_only_to_user(name: &str, attribute: &Attribute, is_own_key: bool) ->
     let is_in_path = facts.into_iter().any(|fact| attribute.is(fact));
     attribute.sensitive
         || attribute.write_only
-        || references::is_id(name, attribute) && !is_chosen
+        || reference::is_id(name, attribute) && !is_chosen
         || is_in_path && !is_own_key
 }

@@ -16,9 +16,9 @@ use super::lead::{indefinite, stems};
 use super::markdown::{Block, code};
 use super::prose::line;
 use crate::model::data::Title;
+use crate::model::reference::{self, Target};
 use crate::model::{Attribute, Fact, Kind, Operation, Page, Presence, Reason};
-use crate::view::references::parents::Target;
-use crate::view::references::{self, Site};
+use crate::view::site::Site;
 use std::collections::HashMap;
 use std::sync::{Mutex, PoisonError};
 
@@ -60,7 +60,7 @@ impl Owner<'_> {
         let name = entry.site.name;
         let is_cached = |_: &&str| {
             !entry.attribute.description.is_empty()
-                && !references::may_refer_when_nested(name, entry.attribute)
+                && !reference::may_refer_when_nested(name, entry.attribute)
                 && self.target(entry).is_none()
         };
         let Some(object) = entry.shared.filter(is_cached) else {
@@ -102,7 +102,7 @@ impl Owner<'_> {
         let is_root = entry.site.object.is_empty();
         let mut parameters = self.operation.path_parameters.values();
         let is_in_path =
-            is_root && parameters.any(|one| one == site.name) || references::is_in_path(attribute);
+            is_root && parameters.any(|one| one == site.name) || reference::is_in_path(attribute);
         let is_borrowed = attribute.is(Fact::BorrowedDescription);
         let resource = self.docs.provider.resources.get(self.type_name);
         // The path parameters of a data source are not those of the create.
@@ -120,7 +120,7 @@ impl Owner<'_> {
             append(&mut blocks, &self.reference(attribute, target));
             return blocks;
         }
-        let is_key = is_borrowed || is_in_path || references::is_collapsed(attribute);
+        let is_key = is_borrowed || is_in_path || reference::is_collapsed(attribute);
         if blocks.is_empty() {
             let sentence = self.describe_by_name(site, attribute, is_key);
             blocks.extend(sentence.map(Block::Paragraph));
@@ -146,10 +146,10 @@ impl Owner<'_> {
 
     /// A data source has references of its own only where its resource lacks the attribute.
     fn target(&self, entry: &Entry<'_>) -> Option<Target<'_>> {
-        let (references, site) = (&self.docs.usage.references, self.in_object(entry.site));
-        references
-            .target(self.page, site, entry.attribute)
-            .or_else(|| references.target(self.type_name, site, entry.attribute))
+        let (provider, address) = (self.docs.provider, self.in_object(entry.site).address());
+        let own = provider.reference(self.page, &address);
+        let found = own.or_else(|| provider.reference(self.type_name, &address))?;
+        Some(found.target())
     }
 
     /// Makes the site relative to one object of the type, by removing a data source's list from its address.

@@ -5,7 +5,7 @@ use super::Owner;
 use crate::model::{Attribute, Kind};
 use crate::naming;
 use crate::view::docs::lead::plural;
-use crate::view::references::Site;
+use crate::view::site::Site;
 
 impl Owner<'_> {
     pub(super) fn describe_by_name(

@@ -12,12 +12,12 @@ pub use inherited::LEAST_SHARED;
 
 use super::markdown::{Block, Links, parse, print};
 use super::prose::{code, plain, series};
+use crate::model::reference::Parents;
 use crate::model::{
     DataSource, Fact, Lookup, Operation, Page, Presence, Provider, Reason, Resource, Validator,
 };
 use crate::naming;
 use crate::view::name::without_prefix;
-use crate::view::references::parents::Parents;
 use grammar::{inflected, with_article};
 use std::collections::{BTreeMap, HashSet};
 use tfsdk_conventions::Template;

@@ -1,12 +1,12 @@
 //! Writes the examples of data sources, ephemeral resources and actions.
 
 use super::{Configuration, Usage};
+use crate::model::reference::Subject;
 use crate::model::{Kind, Presence};
 use crate::view::examples::example::{self, named};
 use crate::view::examples::sample::{self, Sample};
 use crate::view::examples::{hcl, literals};
 use crate::view::name::without_prefix;
-use crate::view::references::parents::Subject;
 use serde_json::Value as Json;
 
 impl Usage<'_> {

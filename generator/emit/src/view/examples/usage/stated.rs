@@ -15,7 +15,7 @@ use crate::model::{Attribute, AttributeMap, Kind, Provider};
 use crate::naming;
 use crate::view::examples::sample::{self, Member, Sample};
 use crate::view::examples::{choice, hcl, literals};
-use crate::view::references::Site;
+use crate::view::site::Site;
 use serde_json::Value as Json;
 use std::collections::BTreeSet;
 
