@@ -239,6 +239,13 @@ extensions:
     relay_name:
       environment: KIOSK_RELAY
       sensitive: false
+  cascades:
+    kiosk_stand:
+      forced_by: force_destroy
+      children:
+      - resource: kiosk_drink
+        attribute: stand_code
+        parent_attribute: code
   hook_points: all
   safeguards:
     '*':
@@ -4321,6 +4328,8 @@ resources:
       because: the elements of `GET /stands` contain the ids of their objects
     - rule: lock.entry
       because: '`delete` is `79a05b0c`, `provider.parameters` is `eb04a97b`'
+    - rule: cascade.described
+      because: the document says that its delete takes the `kiosk_drink` objects whose `stand_code` refers to it
   kiosk_supplier:
     at: /suppliers
     description: A supplier of ingredients.
@@ -8010,6 +8019,74 @@ ephemeral:
       because: the mapping lists it
     - rule: lock.entry
       because: '`provider.parameters` is `eb04a97b`'
+references:
+  kiosk_drink:
+    sources.supplier:
+      resource: kiosk_supplier
+      attribute: supplier_id
+      evidence: operations
+      tentative: true
+    stand_code:
+      resource: kiosk_stand
+      attribute: code
+      evidence: path
+  kiosk_drink_stir:
+    drink_id:
+      resource: kiosk_drink
+      attribute: id
+      evidence: path
+    stand_code:
+      resource: kiosk_stand
+      attribute: code
+      evidence: path
+  kiosk_drinks:
+    stand_code:
+      resource: kiosk_stand
+      attribute: code
+      evidence: path
+  kiosk_fridge:
+    picture:
+      resource: kiosk_picture
+      attribute: id
+      evidence: name
+      tentative: true
+  kiosk_keg:
+    drink:
+      resource: kiosk_drink
+      attribute: id
+      evidence: name
+      tentative: true
+  kiosk_menu:
+    stand_code:
+      resource: kiosk_stand
+      attribute: code
+      evidence: path
+  kiosk_offer:
+    board_id:
+      resource: kiosk_slogan
+      attribute: board_id
+      evidence: operations
+  kiosk_slogan:
+    board_id:
+      resource: kiosk_offer
+      attribute: board_id
+      evidence: operations
+  kiosk_stand_clean:
+    stand_code:
+      resource: kiosk_stand
+      attribute: code
+      evidence: path
+  kiosk_supplier:
+    contract.open.notice:
+      resource: kiosk_notice
+      attribute: notice_id
+      evidence: operations
+      tentative: true
+  kiosk_tab:
+    stand_code:
+      resource: kiosk_stand
+      attribute: code
+      evidence: path
 pages:
   kiosk_drink:
     category: Drinks
@@ -8021,8 +8098,10 @@ pages:
     category: Stands
   kiosk_stand:
     category: Stands
+    category_is_mapped: true
   kiosk_stands:
     category: Stands
+    category_is_mapped: true
 custom:
   resources:
   - kiosk_blend

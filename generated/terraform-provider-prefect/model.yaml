@@ -856,4 +856,14 @@ data_sources:
     reasons:
     - rule: data_source.resource
       because: it uses the read operation of the resource
+references:
+  prefect_work_queue:
+    work_pool_id:
+      resource: prefect_work_pool
+      attribute: id
+      evidence: name
+    work_pool_name:
+      resource: prefect_work_pool
+      attribute: name
+      evidence: path
 

@@ -285,6 +285,17 @@ data_sources:
     reasons:
     - rule: data_source.resource
       because: it uses the read operation of the resource
+references:
+  marina_all_boats:
+    pier_id:
+      resource: marina_pier
+      attribute: id
+      evidence: name
+  marina_boat:
+    pier_id:
+      resource: marina_pier
+      attribute: id
+      evidence: path
 skipped:
 - subject: /boats
   reason: 'only a plural data source: no operation creates it'

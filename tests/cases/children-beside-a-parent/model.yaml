@@ -441,3 +441,19 @@ data_sources:
     reasons:
     - rule: data_source.list
       because: the collection can be listed
+references:
+  garden_bed:
+    plants.id:
+      resource: garden_plant
+      attribute: id
+      evidence: schema
+  garden_plant:
+    bed_id:
+      resource: garden_bed
+      attribute: id
+      evidence: path
+  garden_plants:
+    bed_id:
+      resource: garden_bed
+      attribute: id
+      evidence: path

@@ -1086,6 +1086,12 @@ data_sources:
     reasons:
     - rule: data_source.resource
       because: it uses the read operation of the resource
+references:
+  garden_bed:
+    supply.well.id:
+      resource: garden_well
+      attribute: id
+      evidence: name
 objects:
   shed_camera_response:
     hostname:

@@ -306,3 +306,9 @@ data_sources:
       because: it uses the read operation of the resource
     - rule: page.borrowed
       because: its description is the title of an operation
+references:
+  acme_secret_note:
+    locker_id:
+      resource: acme_locker
+      attribute: id
+      evidence: path

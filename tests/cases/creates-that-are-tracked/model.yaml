@@ -1017,6 +1017,22 @@ data_sources:
     reasons:
     - rule: data_source.resource
       because: it uses the read operation of the resource
+references:
+  yard_mill:
+    wheel_ids:
+      resource: yard_mill_wheel
+      attribute: id
+      evidence: schema
+  yard_mill_wheel:
+    mill_id:
+      resource: yard_mill
+      attribute: id
+      evidence: path
+  yard_pump:
+    parent_id:
+      resource: yard_pump
+      attribute: parent_id
+      evidence: schema
 skipped:
 - subject: yard_mill
   reason: '`wheels` is left out: it is a copy of another object; `wheels: {ignore: false}` keeps it'

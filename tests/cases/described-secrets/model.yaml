@@ -521,3 +521,9 @@ data_sources:
     reasons:
     - rule: data_source.resource
       because: it uses the read operation of the resource
+references:
+  yard_relay:
+    hall_id:
+      resource: yard_hall
+      attribute: id
+      evidence: operations

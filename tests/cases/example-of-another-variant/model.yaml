@@ -55,6 +55,8 @@ resources:
               reasons:
               - rule: removal.clears
                 because: it is empty unless it is configured, so removing it clears it
+              - rule: page.variants
+                because: of the variants, it is only in `discovered`
               - rule: request.needs
                 because: the first variant of the create request requires it
             issuer:
@@ -71,6 +73,8 @@ resources:
               reasons:
               - rule: removal.clears
                 because: it is empty unless it is configured, so removing it clears it
+              - rule: page.variants
+                because: of the variants, it is only in `manual`
             keys_url:
               wire: keys_url
               kind: string
@@ -85,6 +89,8 @@ resources:
               reasons:
               - rule: removal.clears
                 because: it is empty unless it is configured, so removing it clears it
+              - rule: page.variants
+                because: of the variants, it is only in `manual`
         presence: required
         plan: as_configured
         sent: always

@@ -38,7 +38,10 @@ resources:
           because: it fills the path parameter `{bedId}`
       level:
         wire: level
-        kind: integer
+        conversions:
+          read_as: '[["low",1],["high",2]]'
+          sent_as: '[["low",1],["high",2]]'
+        kind: string
         presence: optional_computed
         plan: keeps_prior_value
         sent: always
@@ -47,13 +50,17 @@ resources:
         equality: exact
         validators:
         - one_of:
-          - '1'
-          - '2'
+          - low
+          - high
         reasons:
         - rule: presence.optional_in_answer
           because: it is optional in requests, and responses return the server's value if it is omitted
         - rule: removal.resets
           because: removing it lets the server choose the value again
+        - rule: kind.documented_names
+          because: in the document, `1` is `low`, `2` is `high`
+        - rule: kind.named_values
+          because: 'users write names for its numbers; `type: integer` keeps the numbers, and `as` gives other names'
       name:
         wire: name
         kind: string
@@ -210,7 +217,10 @@ data_sources:
           because: the object is never updated
       level:
         wire: level
-        kind: integer
+        conversions:
+          read_as: '[["low",1],["high",2]]'
+          sent_as: '[["low",1],["high",2]]'
+        kind: string
         presence: computed
         plan: keeps_prior_value
         sent: always
@@ -221,6 +231,10 @@ data_sources:
           because: no request accepts it
         - rule: plan.never_updated
           because: the object is never updated
+        - rule: kind.documented_names
+          because: in the document, `1` is `low`, `2` is `high`
+        - rule: kind.named_values
+          because: 'users write names for its numbers; `type: integer` keeps the numbers, and `as` gives other names'
       name:
         wire: name
         kind: string

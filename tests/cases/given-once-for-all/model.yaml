@@ -416,3 +416,14 @@ actions:
     reasons:
     - rule: action.post
       because: it is a POST below an object that creates no new object
+references:
+  kiosk_drink:
+    stand:
+      resource: kiosk_stand
+      attribute: id
+      evidence: operations
+  kiosk_drink_stir:
+    drink:
+      resource: kiosk_drink
+      attribute: id
+      evidence: path

@@ -88,11 +88,15 @@ resources:
                 returned: always
                 reset: server
                 equality: exact
+                handling:
+                  starts_null: true
                 reasons:
                 - rule: presence.optional_in_answer
                   because: it is optional in requests, and responses return the server's value if it is omitted
                 - rule: removal.flag
                   because: removing it restores the server's default, or else false
+                - rule: plan.starts_null
+                  because: it has its default unless it is configured, so new elements leave it out
               await:
                 wire: await
                 kind: boolean
@@ -102,11 +106,15 @@ resources:
                 returned: always
                 reset: server
                 equality: exact
+                handling:
+                  starts_null: true
                 reasons:
                 - rule: presence.optional_in_answer
                   because: it is optional in requests, and responses return the server's value if it is omitted
                 - rule: removal.flag
                   because: removing it restores the server's default, or else false
+                - rule: plan.starts_null
+                  because: it has its default unless it is configured, so new elements leave it out
               count:
                 wire: count
                 kind: integer
@@ -238,11 +246,15 @@ resources:
                 returned: always
                 reset: server
                 equality: exact
+                handling:
+                  starts_null: true
                 reasons:
                 - rule: presence.optional_in_answer
                   because: it is optional in requests, and responses return the server's value if it is omitted
                 - rule: removal.flag
                   because: removing it restores the server's default, or else false
+                - rule: plan.starts_null
+                  because: it has its default unless it is configured, so new elements leave it out
               vec:
                 wire: Vec
                 kind: string

@@ -746,6 +746,12 @@ data_sources:
     reasons:
     - rule: data_source.resource
       because: it uses the read operation of the resource
+references:
+  yard_cart:
+    engine_id:
+      resource: yard_engine
+      attribute: id
+      evidence: schema
 skipped:
 - subject: POST /engines/{id}/start
   reason: no resource uses this POST; the mapping can make it the create of one, or an action

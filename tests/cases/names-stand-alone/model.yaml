@@ -1652,3 +1652,29 @@ data_sources:
     reasons:
     - rule: data_source.resource
       because: it uses the read operation of the resource
+references:
+  garden_client_mapper:
+    client_id:
+      resource: garden_client
+      attribute: id
+      evidence: path
+  garden_ferry_account_resource:
+    account_id:
+      resource: garden_ferry_account
+      attribute: id
+      evidence: path
+  garden_resource_label:
+    resource_id:
+      resource: garden_resource
+      attribute: id
+      evidence: path
+  garden_sip_domain_call_mapping:
+    domain_id:
+      resource: garden_sip_domain
+      attribute: id
+      evidence: path
+  garden_sip_domain_rule:
+    domain_id:
+      resource: garden_sip_domain
+      attribute: id
+      evidence: path

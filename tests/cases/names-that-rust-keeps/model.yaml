@@ -61,11 +61,15 @@ resources:
                 returned: always
                 reset: server
                 equality: exact
+                handling:
+                  starts_null: true
                 reasons:
                 - rule: presence.optional_in_answer
                   because: it is optional in requests, and responses return the server's value if it is omitted
                 - rule: removal.flag
                   because: removing it restores the server's default, or else false
+                - rule: plan.starts_null
+                  because: it has its default unless it is configured, so new elements leave it out
               crate:
                 wire: crate
                 kind: string

@@ -524,3 +524,10 @@ data_sources:
     reasons:
     - rule: data_source.list
       because: the collection can be listed
+references:
+  garden_bed:
+    owner.owner.owner:
+      resource: garden_owner
+      attribute: id
+      evidence: name
+      tentative: true

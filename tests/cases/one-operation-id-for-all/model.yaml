@@ -25,6 +25,8 @@ resources:
           because: removing it lets the server choose the value again
         - rule: kind.json
           because: the elements have no schema
+        - rule: page.json_array
+          because: its JSON is an array
       id:
         wire: id
         kind: string

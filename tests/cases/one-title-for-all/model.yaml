@@ -40,6 +40,8 @@ resources:
               reasons:
               - rule: removal.clears
                 because: it is empty unless it is configured, so removing it clears it
+              - rule: page.title
+                because: Thing
             height:
               wire: height
               kind: number
@@ -65,6 +67,8 @@ resources:
           because: it is optional in requests, and responses return the server's value if it is omitted
         - rule: removal.resets
           because: removing it lets the server choose the value again
+        - rule: page.title
+          because: Thing
       id:
         wire: id
         kind: string
@@ -117,6 +121,8 @@ resources:
           because: it is optional in requests, and responses return the server's value if it is omitted
         - rule: removal.resets
           because: removing it lets the server choose the value again
+        - rule: page.title
+          because: Thing
     operations:
       create:
         method: POST
@@ -251,6 +257,8 @@ data_sources:
                 because: no request accepts it
               - rule: plan.never_updated
                 because: the object is never updated
+              - rule: page.title
+                because: Thing
             height:
               wire: height
               kind: number
@@ -274,6 +282,8 @@ data_sources:
           because: no request accepts it
         - rule: plan.never_updated
           because: the object is never updated
+        - rule: page.title
+          because: Thing
       id:
         wire: id
         kind: string
@@ -327,6 +337,8 @@ data_sources:
           because: no request accepts it
         - rule: plan.never_updated
           because: the object is never updated
+        - rule: page.title
+          because: Thing
     read:
       method: GET
       path: /beds

@@ -355,6 +355,22 @@ data_sources:
     reasons:
     - rule: data_source.resource
       because: it uses the read operation of the resource
+references:
+  orchard_sensor:
+    tree_id:
+      resource: orchard_tree
+      attribute: id
+      evidence: path
+  orchard_sensor_settings:
+    tree_id:
+      resource: orchard_tree
+      attribute: id
+      evidence: path
+  orchard_sensors:
+    tree_id:
+      resource: orchard_tree
+      attribute: id
+      evidence: path
 skipped:
 - subject: /trees/{treeId}/sensors/{sensorId}
   reason: 'only a data source: no operation creates it'

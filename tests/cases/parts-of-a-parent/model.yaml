@@ -467,6 +467,23 @@ data_sources:
       because: it uses the read operation of the resource
     - rule: lock.entry
       because: '`element` is `49c10b7e`'
+references:
+  garden_helper:
+    bed:
+      resource: garden_tap
+      attribute: name
+      evidence: name
+      tentative: true
+  garden_label:
+    bed:
+      resource: garden_tap
+      attribute: name
+      evidence: operations
+  garden_tap:
+    bed:
+      resource: garden_label
+      attribute: name
+      evidence: operations
 skipped:
 - subject: GET /jobs/{job}
   reason: no data source reads it; add one under `data_sources`

@@ -176,6 +176,8 @@ resources:
         reasons:
         - rule: presence.required
           because: the create request requires it
+        - rule: page.format
+          because: it has the format `time`, as `12:00:00Z` does
         - rule: field.wrapper
           because: '`profile` only wraps the arguments'
         - rule: sent.repeated

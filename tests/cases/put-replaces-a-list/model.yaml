@@ -39,6 +39,7 @@ resources:
                 equality: exact
                 handling:
                   may_default_to_true: true
+                  starts_null: true
                 reasons:
                 - rule: presence.optional_in_answer
                   because: it is optional in requests, and responses return the server's value if it is omitted
@@ -46,6 +47,8 @@ resources:
                   because: removing it restores the server's default, or else false
                 - rule: removal.may_default_to_true
                   because: its name suggests that the server turns it on by default
+                - rule: plan.starts_null
+                  because: it has its default unless it is configured, so new elements leave it out
               animal:
                 wire: animal
                 kind: string

@@ -123,3 +123,9 @@ data_sources:
     reasons:
     - rule: data_source.resource
       because: it uses the read operation of the resource
+references:
+  garden_widget:
+    parent:
+      resource: garden_widget
+      attribute: id
+      evidence: name

@@ -992,3 +992,30 @@ data_sources:
     reasons:
     - rule: data_source.resource
       because: it uses the read operation of the resource
+references:
+  garden_bed:
+    pump.id:
+      resource: garden_pump
+      attribute: id
+      evidence: schema
+    tags:
+      resource: garden_tag
+      attribute: name
+      evidence: schema
+    well_id:
+      resource: garden_well
+      attribute: id
+      evidence: schema
+  garden_pond:
+    tags.id:
+      resource: garden_tag
+      attribute: id
+      evidence: schema
+    tags.name:
+      resource: garden_tag
+      attribute: name
+      evidence: schema
+    tags.slug:
+      resource: garden_tag
+      attribute: slug
+      evidence: schema

@@ -984,6 +984,39 @@ data_sources:
     reasons:
     - rule: data_source.list
       because: the collection can be listed
+references:
+  garden_rack:
+    keepers:
+      resource: garden_keeper
+      attribute: id
+      evidence: operations
+    shed_id:
+      resource: garden_shed
+      attribute: id
+      evidence: operations
+  garden_racks:
+    keepers.id:
+      resource: garden_keeper
+      attribute: id
+      evidence: name
+    shed.id:
+      resource: garden_shed
+      attribute: id
+      evidence: name
+  garden_shed:
+    keeper_id:
+      resource: garden_keeper
+      attribute: id
+      evidence: operations
+    rack.id:
+      resource: garden_rack
+      attribute: id
+      evidence: operations
+  garden_sheds:
+    keeper.id:
+      resource: garden_keeper
+      attribute: id
+      evidence: name
 objects:
   brief_response:
     id:

@@ -23,6 +23,8 @@ resources:
           because: it is optional in requests, and responses return the server's value if it is omitted
         - rule: replace.create_only
           because: the create request accepts it, and the update request does not
+        - rule: page.variants
+          because: of the variants, it is only in `ferns`
       id:
         wire: id
         kind: string
@@ -52,6 +54,8 @@ resources:
           because: it is optional in requests, and responses return the server's value if it is omitted
         - rule: replace.create_only
           because: the create request accepts it, and the update request does not
+        - rule: page.variants
+          because: of the variants, it is only in `roses`
         - rule: request.needs
           because: the first variant of the create request requires it
     operations:

@@ -586,3 +586,9 @@ ephemeral:
     reasons:
     - rule: ephemeral.mapping
       because: the mapping lists it
+references:
+  yard_open:
+    cookie:
+      resource: yard_gate
+      attribute: cookie
+      evidence: path

@@ -81,6 +81,8 @@ resources:
           because: removing it lets the server choose the value again
         - rule: kind.json
           because: it is a tuple, with a type for each position
+        - rule: page.json_array
+          because: its JSON is an array
       old:
         wire: old
         kind:

@@ -5,6 +5,10 @@ use tfsdk_rest::declaration::*;
 
 /// The resource's declaration.
 pub static RESOURCE: Resource = Resource::new("kiosk_stand", ATTRIBUTES, &BINDING)
+    .cascades(
+        "force_destroy",
+        &[cascade("kiosk_drink", ("stand_code", "code"), &[])],
+    )
     .doc("A place that sells drinks.\n\nSales locations.");
 
 /// The resource's schema.
