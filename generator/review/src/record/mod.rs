@@ -225,6 +225,22 @@ mod tests {
     use proptest::prelude::*;
     use proptest::test_runner::RngSeed;
 
+    #[test]
+    fn a_recent_field_counts_once_a_record_has_it() {
+        let rows = [Row::new(Label::Attribute, "pin", "string").deciding(json!(1))];
+        let parts = |never_read: Option<bool>| {
+            let field = never_read.map(|is_set| ("never_read".to_owned(), json!(is_set)));
+            Parts::from([(rows[0].key(), field.into_iter().collect())])
+        };
+        for (accepted, is_stale) in [(None, false), (Some(true), false), (Some(false), true)] {
+            let mut record = Record::default();
+            record.accept("lock", &rows, parts(accepted));
+            let sheet = record.of_resource("lock").unwrap();
+            let changes = Change::between(sheet, &rows, parts(Some(true)));
+            assert_eq!(!changes.is_empty(), is_stale, "{accepted:?}");
+        }
+    }
+
     proptest! {
         #![proptest_config(ProptestConfig { rng_seed: RngSeed::Fixed(1), failure_persistence: None, ..ProptestConfig::default() })]
 
