@@ -103,8 +103,11 @@ fn is_in_bodies(attribute: &Attribute) -> bool {
     attribute.presence != Presence::Computed
 }
 
+/// The names of an enum are Terraform's alone: requests and responses have the document's values.
 pub fn is_respelled(attribute: &Attribute) -> bool {
-    attribute.encodings().iter().any(Option::is_some)
+    let [read, sent] = attribute.encodings();
+    let has_only_names = read == sent && attribute.value_names().is_some();
+    !has_only_names && (read.is_some() || sent.is_some())
 }
 
 /// The pointers of the moved arguments below `outer`. The mock must not invent values for them.

@@ -74,7 +74,9 @@ pub fn complete(api: &Api, index: &Index, shared: &BTreeSet<String>, provider: &
         let operations = &resource.operations;
         let is_own = |one: &Attribute| {
             let is_property = !one.inline && !one.whole && one.sent_at.is_empty();
+            // The document's other texts would speak of numbers where users write names.
             is_property
+                && one.value_names().is_none()
                 && !decided::on_attribute(one, Aspect::Description)
                 && !one.is(Fact::BorrowedDescription)
         };

@@ -89,6 +89,8 @@ impl Owner<'_> {
         }
         if entry.is_argument {
             rules::sentences(name, attribute).for_each(|one| append(&mut blocks, &one));
+        } else if let Some(sentence) = rules::possible_values(attribute) {
+            append(&mut blocks, &sentence);
         }
         if let Some(sentence) = rules::changes_with(attribute) {
             append(&mut blocks, &sentence);

@@ -32,6 +32,16 @@ pub fn sentences(name: &str, attribute: &Attribute) -> impl Iterator<Item = Stri
         .chain(allowed_values(attribute))
 }
 
+/// The names of a result's values, which the document has only as numbers.
+pub fn possible_values(attribute: &Attribute) -> Option<String> {
+    let names = attribute.value_names()?;
+    let names: Vec<_> = names.rows().iter().map(|(name, _)| code(name)).collect();
+    let is_described = names
+        .iter()
+        .all(|name| attribute.description.contains(name));
+    (!is_described).then(|| format!("Possible values: {}.", names.join(", ")))
+}
+
 /// The arguments whose updates make a computed value unknown, if not all do.
 pub fn changes_with(attribute: &Attribute) -> Option<String> {
     if attribute.changes_with.is_empty() {

@@ -17,7 +17,7 @@ use std::collections::BTreeMap;
 pub type Labels = BTreeMap<String, String>;
 
 /// The normalised extension that has them.
-const LABELS: &str = "x-value-labels";
+const LABELS: &str = "x-enum-value-labels";
 
 /// The extensions with a list of names in the order of `enum`, or with a map from each value to its name.
 const EXTENSIONS: [&str; 7] = [
