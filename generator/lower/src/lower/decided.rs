@@ -255,6 +255,8 @@ pub enum Aspect {
     Example,
     /// That it exists although the document lacks it.
     Existence,
+    /// Which property of responses it shows, or under which name.
+    Source,
     /// Which values it has, or how they are spelled.
     Values,
     /// Whether, and how much of it, is read back.
@@ -279,6 +281,11 @@ pub fn on_attribute(attribute: &Attribute, aspect: Aspect) -> bool {
         Aspect::Description => &[&SettingsKey::Description],
         Aspect::Example => &[&SettingsKey::Example],
         Aspect::Existence => &[&AttributeKey::Undocumented],
+        Aspect::Source => &[
+            &AttributeKey::From,
+            &AttributeKey::Rename,
+            &AttributeKey::RenameFrom,
+        ],
         Aspect::Values => &[
             &AttributeKey::As,
             &SettingsKey::Equal,

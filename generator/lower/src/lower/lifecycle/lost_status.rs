@@ -10,9 +10,9 @@ use super::wait::Facts;
 use crate::diagnostic::{Code, Diagnostic, Sink};
 use crate::fit::body::Body;
 use crate::lexicon::states::States;
+use crate::lower::decided::{self, Aspect};
 use crate::lower::field::steps_of;
 use crate::mapping::ResourceMapping;
-use crate::model::Fact;
 use crate::naming;
 use crate::source::Position;
 use std::rc::Rc;
@@ -52,7 +52,7 @@ fn taken_properties<'e>(
         let path = steps_of(&attribute.wire);
         // No wait is inferred for a status that users set.
         let is_set = attribute.presence.is_argument() && attribute.request_path() == path;
-        if attribute.is(Fact::MappedFrom) && !is_set {
+        if decided::on_attribute(attribute, Aspect::Source) && !is_set {
             taken.push((path, &entry.position));
         }
     }

@@ -5,9 +5,8 @@ use crate::fit::body::Body;
 use crate::infer::wording;
 use crate::lexicon;
 use crate::lexicon::states::{self, State, States};
-use crate::lower::decided;
+use crate::lower::decided::{self, Aspect};
 use crate::lower::field::steps_of;
-use crate::mapping::keys::AttributeKey;
 use crate::model::{Attribute, AttributeMap, Direction, Fact, Kind, Presence};
 use crate::naming;
 use crate::openapi::{Api, Operation, Schema};
@@ -76,7 +75,7 @@ fn shows_status(api: &Api, name: &str, address: &str, chain: &[&Attribute]) -> b
     }
     let is_mapped = chain
         .iter()
-        .any(|own| own.is(Fact::MappedFrom) || decided::has_key(own, AttributeKey::Rename));
+        .any(|own| decided::on_attribute(own, Aspect::Source));
     let path: Vec<_> = chain.iter().flat_map(|own| steps_of(&own.wire)).collect();
     is_mapped
         && !chain.iter().any(|own| is_converted(own))
