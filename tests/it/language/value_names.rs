@@ -216,6 +216,15 @@ fn each_change_of_the_line_has_a_state_upgrade() {
     let renamed = regenerated(Some(&named), &document, &other);
     assert_eq!(last_steps(&renamed), [translation(&[("fast", "quick")])]);
     let numbered = regenerated(Some(&named), &document, NO_LINES);
+    for (old, new) in [
+        (&released, &named),
+        (&named, &renamed),
+        (&named, &numbered),
+        (&released, &renamed),
+    ] {
+        let changes = format!("{:?}", generator::evolve::diff(old, new));
+        assert!(changes.contains("upgrades existing states"), "{changes}");
+    }
     assert_eq!(speed(&numbered).kind, Kind::Integer);
     assert_eq!(
         last_steps(&numbered),

@@ -3,7 +3,9 @@
 //! If such a value also changes its type, `gen` cannot know what a stored value becomes: `"a,b"` may be `["a", "b"]`.
 //! Only the names of an enum can be translated, since each stands for one value of the API.
 
-use crate::model::{Attribute, Direction, Expression, Kind, Migration, Resource, WireForm};
+use crate::model::{
+    Attribute, Direction, Expression, Kind, Migration, NameTable, Resource, WireForm,
+};
 use serde_json::Value;
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -72,6 +74,24 @@ pub(super) fn translation(old: &Attribute, new: &Attribute, path: &str) -> Optio
     let changes = !values.is_empty() || !old.kind.innermost().is_text();
     let translation = changes.then_some(Migration::Translate { path, values });
     Some(translation.into_iter().chain(conversion).collect())
+}
+
+/// Gives the `stored` attribute the names that its values have after a translation by `values`.
+pub(super) fn follow_translation(stored: &mut Attribute, values: &BTreeMap<String, String>) {
+    let before = stored.value_names().unwrap_or_default();
+    let mut after = NameTable::default();
+    for (name, value) in before.rows() {
+        let translated = values.get(name).unwrap_or(name);
+        if translated != before.value_of(name) {
+            after.insert(translated, value.clone());
+        }
+    }
+    for (value, name) in values.iter().filter(|(from, _)| !before.has_name(from)) {
+        after.insert(name, value.as_str().into());
+    }
+    let form = (!after.rows().is_empty()).then(|| after.to_form());
+    let conversions = stored.conversions.get_or_insert_default();
+    (conversions.read_as, conversions.sent_as) = (form.clone(), form);
 }
 
 /// Whether both are scalars, or have them in collections that a state stores alike.

@@ -1,7 +1,7 @@
 //! Applies a state migration step to a schema, as the runtime applies it to a state. This checks that the steps lead
 //! from the old schema to the new one.
 
-use super::type_name;
+use super::{conversions, type_name};
 use crate::diagnostic::nearest;
 use crate::model::{Attribute, AttributeMap, Attributes, Kind, Migration};
 
@@ -54,6 +54,9 @@ pub(super) fn apply_step(attributes: &Attributes, step: &Migration) -> Result<At
         Migration::ToInteger(_) => convert(kind, Kind::Integer)?,
         Migration::ToNumber(_) => convert(kind, Kind::Number)?,
         Migration::ToBoolean(_) => convert(kind, Kind::Boolean)?,
+    }
+    if let Migration::Translate { values, .. } = step {
+        conversions::follow_translation(&mut attribute, values);
     }
     if let Migration::Move { to, .. } = step {
         // From now on the attribute is matched by its new name, not by its former API property.

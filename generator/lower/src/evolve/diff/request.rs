@@ -249,12 +249,12 @@ pub(super) fn attribute(
     if let [Some(old), Some(new)] = [&old.kind, &new.kind].map(string_encoding) {
         found.extend(structure::compare("kind", [old, new], &log.renames));
     }
-    for (key, (old, new)) in ["wire", "sent_at"]
-        .into_iter()
-        .zip(old.encodings().into_iter().zip(new.encodings()))
-    {
-        let [old, new] = [old, new].map(|form| form.map(|form| form.to_string()));
-        found.extend(structure::compare(key, [&old, &new], &log.renames));
+    if !has_names_for_numbers(old, new) && !has_names_for_numbers(new, old) {
+        let encodings = old.encodings().into_iter().zip(new.encodings());
+        for (key, (old, new)) in ["wire", "sent_at"].into_iter().zip(encodings) {
+            let [old, new] = [old, new].map(|form| form.map(|form| form.to_string()));
+            found.extend(structure::compare(key, [&old, &new], &log.renames));
+        }
     }
     let [old_forms, new_forms] = [old, new].map(|own| [own.own_form(), own.joint_form()]);
     for (old, new) in old_forms.into_iter().zip(new_forms) {
@@ -299,6 +299,15 @@ pub(super) fn attribute(
         "clear" => one.new != "always_null",
         _ => false,
     });
+}
+
+/// Whether `named` has names for the numbers of `numbered`. That changes its type, and no request.
+fn has_names_for_numbers(named: &Attribute, numbered: &Attribute) -> bool {
+    let has_names = named
+        .value_names()
+        .is_some_and(|names| names.has_only_numbers());
+    let has_numbers = matches!(numbered.kind.innermost(), Kind::Integer | Kind::Number);
+    has_names && has_numbers && numbered.encodings() == [None, None]
 }
 
 /// Whether the plan stays empty for any server value, in every unconfigured part of the attribute.

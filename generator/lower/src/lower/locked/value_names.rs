@@ -293,7 +293,7 @@ fn adopt(attribute: &mut Attribute, inferred: Option<NameTable>, locked: Option<
         rename(attribute, &names);
     }
     if !attribute.is(Fact::NamedValues) {
-        let because = "users write names for its numbers; `type: integer` keeps the numbers, and `as` gives other names";
+        let because = "users write names for its numbers";
         attribute.reasons.push(Fact::NamedValues.because(because));
     }
 }

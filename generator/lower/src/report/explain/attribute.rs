@@ -237,6 +237,13 @@ fn settings(
             &["sensitive: false", "write_only: true"]
         }
         "sensitive" => &["sensitive: false"],
+        "kind" if rule == Fact::DocumentedNames.rule() => &["as: {NAME: NUMBER}"],
+        "kind" if rule == Fact::NamedValues.rule() => match attribute.kind {
+            Kind::List(_) => &["type: list(integer)"],
+            Kind::Set(_) => &["type: set(integer)"],
+            Kind::Map(_) => &["type: map(integer)"],
+            _ => &["type: integer"],
+        },
         "kind" if attribute.kind == Kind::Json => &["type: dynamic"],
         "kind" => &["type: json"],
         "reference" if rule == "reference.none" => &["reference: RESOURCE"],
