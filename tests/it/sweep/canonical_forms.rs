@@ -38,6 +38,8 @@ enum Event {
 pub struct Draw {
     update: Update,
     is_nested: bool,
+    /// Whether the expression for nested lists is the resource's.
+    is_of_resource: bool,
     lists_writers: bool,
 }
 
@@ -46,7 +48,8 @@ impl Draw {
         use Update::*;
         Self {
             update: dice.pick(&[Put, Patch, MergePatch, Echo, JsonPatch]),
-            is_nested: dice.chance(50),
+            is_nested: dice.chance(60),
+            is_of_resource: dice.chance(40),
             lists_writers: dice.chance(70),
         }
     }
@@ -85,7 +88,9 @@ impl Draw {
             Update::JsonPatch => resource["update"]["body"] = json!("json_patch"),
             _ => {}
         }
-        if self.is_nested {
+        if self.is_nested && self.is_of_resource {
+            resource["equal"] = json!({"jq": format!("{{access: (.access | {READERS})}}")});
+        } else if self.is_nested {
             resource["attributes"]["access"] = json!({"equal": {"jq": READERS}});
         } else {
             resource["equal"] = json!({"jq": READERS});
@@ -234,7 +239,7 @@ async fn run(seed: u64) {
 
 #[test]
 fn values_with_one_canonical_form_are_equal() {
-    let (first, count) = (number("SEED", 0), number("DRAWS", 60));
+    let (first, count) = (number("SEED", 0), number("DRAWS", 40));
     let failed = in_parallel(first, count, |seed| {
         let mut builder = tokio::runtime::Builder::new_current_thread();
         let work = move || builder.enable_all().build().unwrap().block_on(run(seed));

@@ -89,11 +89,14 @@ pub fn combine(
             .map(|key| key.name)
             .filter(|key| keys.contains(key))
         {
-            let overridden = written[..higher].iter().any(|(other, _)| {
-                **other == *key
-                    || KEY_GROUPS
-                        .iter()
-                        .any(|all| all.contains(&key) && all.contains(&&**other))
+            // An expression under `equal` says nothing about the order.
+            let is_form = key == "equal" && rule.settings.canonical_form().is_some();
+            let overridden = written[..higher].iter().any(|(other, value)| {
+                let is_other_form = **other == *"equal" && value.get("jq").is_some();
+                let is_of_group = KEY_GROUPS
+                    .iter()
+                    .any(|all| all.contains(&key) && all.contains(&&**other));
+                **other == *key || (is_of_group && !is_form && !is_other_form)
             });
             let mut with = written.clone();
             with.extend(

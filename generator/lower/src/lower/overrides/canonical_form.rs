@@ -9,7 +9,7 @@
 
 use crate::diagnostic::nearest;
 use crate::model::{Attribute, AttributeMap, Kind, Literal};
-use serde_json::{Value as Json, json};
+use serde_json::{Map, Value as Json, json};
 use std::sync::Arc;
 use tfsdk_jq::Program;
 
@@ -111,9 +111,12 @@ pub fn check_members(jq: &str, attributes: &AttributeMap) -> Result<(), Mistake>
             "its result has no argument, so it compares none",
             format!("{shape}, or `{{note: null}}` to ignore one"),
         )),
-        Ok(Json::Object(forms)) => forms
-            .keys()
-            .try_for_each(|name| check_argument(name, attributes)),
+        Ok(Json::Object(forms)) => check_forms(&forms, attributes),
+        // With `.readers + .writers | unique`, a plan would not show that a writer becomes a reader.
+        Ok(Json::Array(_)) if named.len() > 1 => Err(mistake(
+            "its result is one list for several arguments, so a value could move between them unnoticed",
+            shape,
+        )),
         Ok(_) if program.read_members().is_none_or(|read| read.is_empty()) => Err(mistake(
             "it does not show which arguments its result stands for",
             shape,
@@ -127,6 +130,19 @@ pub fn check_members(jq: &str, attributes: &AttributeMap) -> Result<(), Mistake>
     }
 }
 
+/// Checks that the keys of a result are arguments, also in nested objects.
+fn check_forms(forms: &Map<String, Json>, attributes: &AttributeMap) -> Result<(), Mistake> {
+    for (name, form) in forms {
+        check_argument(name, attributes)?;
+        if let (Kind::Object(members), Json::Object(forms)) =
+            (&attributes[name.as_str()].kind, form)
+        {
+            check_forms(forms, members)?;
+        }
+    }
+    Ok(())
+}
+
 fn check_argument(name: &str, attributes: &AttributeMap) -> Result<(), Mistake> {
     match attributes.get(name) {
         Some(attribute) if is_comparable(attribute) => Ok(()),
@@ -135,9 +151,14 @@ fn check_argument(name: &str, attributes: &AttributeMap) -> Result<(), Mistake> 
             "use only arguments that the state has",
         )),
         None => {
-            let help = match nearest(attributes.keys().cloned(), name) {
-                Some(near) => format!("did you mean `{near}`?"),
-                None => "use the names that arguments have in Terraform, in paths and as the keys of the result".to_owned(),
+            let outer = attributes.iter().find(|(_, outer)| {
+                let members = outer.kind.object();
+                members.is_some_and(|members| members.contains_key(name))
+            });
+            let help = match (outer, nearest(attributes.keys().cloned(), name)) {
+                (Some((outer, _)), _) => format!("it is a member of `{outer}`, so write `equal` for that attribute"),
+                (None, Some(near)) => format!("did you mean `{near}`?"),
+                (None, None) => "use the names that arguments have in Terraform, in paths and as the keys of the result".to_owned(),
             };
             Err(mistake(format!("there is no argument `{name}`"), help))
         }
@@ -150,7 +171,7 @@ fn wrong_input(program: &Arc<Program>, name: &str, kind: &Kind) -> Option<Mistak
         let samples = TEXTS.map(|text| sample(kind, text, DEEPEST_TRIED));
         first_result(program, samples).is_ok()
     };
-    let reads_members = program.read_members().is_some();
+    let reads_members = program.reads().input.iter().any(|path| !path.is_empty());
     let (input, help) = match kind {
         Kind::List(element) | Kind::Set(element) if takes(element) => {
             ("the whole list", "convert each element with `map(…)`")

@@ -84,9 +84,7 @@ fn dependents_in(
     let members = group.map_or(Vec::new(), |group| group.members);
     if members.iter().copied().any(is_changed) {
         for attribute in members {
-            if !is_changed(attribute) {
-                found.push((attribute.name.to_owned(), attribute));
-            }
+            add_unchanged(attribute, "", [prior, plan], &mut found);
         }
     }
     // An element of a collection is sent whole.
@@ -99,4 +97,24 @@ fn dependents_in(
         }
     }
     found
+}
+
+/// Adds `attribute` of the object at `prefix` if it is unchanged, or its unchanged members if it is an object.
+fn add_unchanged(
+    attribute: &'static Attribute,
+    prefix: &str,
+    objects: [&Value; 2],
+    found: &mut Vec<(String, &'static Attribute)>,
+) {
+    let address = format!("{prefix}{}", attribute.name);
+    let [prior, plan] = objects.map(|object| member(object, attribute.name));
+    match attribute.kind {
+        Kind::Object(members) if !prior.is_null() && !plan.is_null() => {
+            for inner in members.iter().filter(|inner| inner.is_argument()) {
+                add_unchanged(inner, &format!("{address}."), [prior, plan], found);
+            }
+        }
+        _ if !changed(attribute, plan, prior) => found.push((address, attribute)),
+        _ => {}
+    }
 }

@@ -130,11 +130,10 @@ impl Respelling {
         }
         let actual_form = self.noting(&group.members, group.form(&actual, self.view))?;
         let wanted_form = self.noting(&group.members, group.form(&wanted, self.view))?;
-        for name in group.members.iter().map(|attribute| attribute.name) {
-            let form = group.form_of_member(&actual_form, name);
-            if form.is_some() && form == group.form_of_member(&wanted_form, name) {
-                put(&mut actual, name, member(&wanted, name).clone());
-            }
+        for attribute in &group.members {
+            let forms = [&actual_form, &wanted_form];
+            let forms = forms.map(|form| group.form_of_member(form, attribute.name));
+            take_if_equal(attribute, forms, &wanted, &mut actual);
         }
         // A member's form may agree only because another member differs too.
         let new_form = self.noting(&group.members, group.form(&actual, self.view))?;
@@ -147,6 +146,34 @@ impl Respelling {
             self.failures.extend(names.map(|name| (name, why.clone())));
         }
         form.ok()
+    }
+}
+
+/// Gives `object` the `wanted` value of `attribute` if its two `forms` agree. The form of a nested object has those of its
+/// members, so `{access: {readers: …}}` says nothing about `access.writers`.
+fn take_if_equal(
+    attribute: &Attribute,
+    forms: [Option<&Json>; 2],
+    wanted: &Value,
+    object: &mut Value,
+) {
+    let wanted = member(wanted, attribute.name);
+    match (attribute.kind, forms) {
+        (Kind::Object(members), [Some(Json::Object(_)), Some(Json::Object(_))]) => {
+            let mut nested = member(object, attribute.name).clone();
+            if wanted.is_null() || nested.is_null() {
+                return;
+            }
+            for inner in members.iter().filter(|inner| inner.is_argument()) {
+                let forms = forms.map(|form| form?.get(inner.name));
+                take_if_equal(inner, forms, wanted, &mut nested);
+            }
+            put(object, attribute.name, nested);
+        }
+        (_, [Some(actual), Some(other)]) if actual == other => {
+            put(object, attribute.name, wanted.clone());
+        }
+        _ => {}
     }
 }
 

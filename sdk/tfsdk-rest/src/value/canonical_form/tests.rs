@@ -90,3 +90,21 @@ fn a_failed_expression_makes_nothing_equal() {
     assert_eq!(respelled, stored);
     assert!(respelling.failures.contains_key("version"));
 }
+
+#[test]
+fn a_nested_member_that_the_result_lacks_is_not_respelled() {
+    static NESTED: CanonicalForms = canonical_forms(
+        "",
+        "{access: {readers: (.access.readers + .access.writers | unique)}}",
+    );
+    static LISTS: &[Attribute] = &[
+        list("readers", &INTEGER).optional(),
+        list("writers", &INTEGER).optional(),
+    ];
+    static CRATE: &[Attribute] = &[object("access", LISTS).optional().equal_by(&NESTED)];
+    let known = r#"{"access": {"readers": [1], "writers": [2]}}"#;
+    let implied = r#"{"access": {"readers": [1, 2], "writers": [2]}}"#;
+    check(CRATE, known, implied, known);
+    let demoted = r#"{"access": {"readers": [1, 2], "writers": []}}"#;
+    check(CRATE, known, demoted, demoted);
+}
