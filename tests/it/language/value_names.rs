@@ -158,6 +158,19 @@ fn other_lines_take_a_name_or_a_number() {
 }
 
 #[test]
+fn a_name_in_a_line_becomes_the_number_where_that_is_compared() {
+    let document = with_speed(named(&[1, 2], &["Slow", "Fast"]));
+    let entry = "wait: {field: speed, done: [fast]}, soft_delete: {field: speed, values: [slow]}";
+    let released = regenerated(None, &with_speed(numbers()), NO_LINES);
+    for (previous, done) in [(None, "fast"), (Some(&released), "2")] {
+        let model = regenerated(previous, &document, &mapping(7, entry));
+        let widget = &model.resources["acme_widget"];
+        assert_eq!(widget.waiting.waits[0].done, [done]);
+        assert_eq!(widget.soft_delete.as_ref().unwrap().values, ["1"]);
+    }
+}
+
+#[test]
 fn a_type_keeps_the_numbers_of_a_new_provider() {
     let document = with_speed(named(&[1, 2], &["Slow", "Fast"]));
     let entry = mapping(7, "attributes: {speed: {type: integer}}");

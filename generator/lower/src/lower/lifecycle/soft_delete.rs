@@ -9,6 +9,7 @@ use crate::lower::attribute::address;
 use crate::lower::context::Subject;
 use crate::lower::field::per_body::Shapes;
 use crate::lower::operation::bodies::Bodies;
+use crate::lower::overrides::value_names::with_accepted_names;
 use crate::lower::reference::lookup::unmatched;
 use crate::lower::reference::response_property::{self, Found};
 use crate::mapping::Placed;
@@ -124,6 +125,9 @@ fn mapped(
         (is_assumed || found != Found::Missing).then_some(field)
     };
     let address = address::resolve(attributes, &mapping.value.field);
+    let attribute = address
+        .as_ref()
+        .and_then(|address| attributes.find(address));
     match address
         .and_then(|address| pointer(attributes, &address))
         .or_else(in_response)
@@ -132,7 +136,7 @@ fn mapped(
             let read = shapes.read.as_ref().map(|read| &read.position);
             let found = read.map(|read| response_property::find(api, read, &field));
             if let Some(Found::At(found)) = found {
-                let known = keywords::enum_values(api, &found);
+                let known = with_accepted_names(attribute, keywords::enum_values(api, &found));
                 let unknown = mapping.value.values.iter().enumerate();
                 let unknown = unknown.filter(|(_, value)| !known.contains(value));
                 for (index, value) in unknown.filter(|_| !known.is_empty()) {

@@ -10,6 +10,7 @@ use crate::infer::{self, keywords};
 use crate::lexicon::states;
 use crate::lower::attribute::{address, collision};
 use crate::lower::context::Context;
+use crate::lower::overrides::value_names::with_accepted_names;
 use crate::lower::reference::lookup::unmatched;
 use crate::mapping::{Mapping, Placed, ResourceMapping};
 use crate::model::{
@@ -210,8 +211,9 @@ fn check(facts: Facts<'_>, wait: &Placed<Wait>, sink: &mut Sink) {
             unmatched(sink, &wait.position.child(key), text, name, known);
         }
     }
-    let wire = facts.attributes.get(field).map(|attribute| &attribute.wire);
-    let states = wire.map(|wire| states(facts, wire)).unwrap_or_default();
+    let attribute = facts.attributes.get(field);
+    let states = attribute.map(|attribute| states(facts, &attribute.wire));
+    let states = with_accepted_names(attribute, states.unwrap_or_default());
     if states.is_empty() {
         return;
     }

@@ -12,7 +12,7 @@
 //! | Which names has the document only respelled? | `spelling` |
 //! | Which operations does a resource keep? | `operations` |
 //! | Which mapping keys have changed, and so overrule the lock? | `entry` |
-//! | Do users write the numbers of an enum, or names? | `value_names` |
+//! | Do users write the numbers of an enum, or names? | `value_names`; `stated_values` for those in the mapping |
 //! | How is a type merged? | `resource`, `data_source`, `invocation` (actions and ephemeral resources) |
 //! | How are its attributes and requests merged? | `attribute`, `request`, `role` |
 //! | Does the document still have an attribute's property? | `place` |
@@ -45,6 +45,7 @@ mod request;
 pub mod resource;
 mod role;
 pub mod spelling;
+mod stated_values;
 pub mod value_names;
 
 pub use body::{Body, is_sent, request_location};

@@ -10,18 +10,15 @@
 //! A key keeps its numbers, since they are in URLs and import IDs. So does an attribute whose type or conversion the
 //! mapping states.
 
-use super::{Lock, without_prefix};
-use crate::lower::overrides::value_names::{
-    allowed, documented, has_numbers, rename, respell, respell_literal, respell_texts,
-};
+use super::{Lock, stated_values, without_prefix};
+use crate::lower::overrides::value_names::{allowed, documented, has_numbers, rename};
 use crate::mapping::keys::{AttributeKey, BlockKey, SettingsKey};
 use crate::model::data::MappedEntry;
 use crate::model::{
-    Attribute, AttributeMap, Attributes, Change, DataSource, Fact, Lookup, NameTable, OnDestroy,
-    Operation, Provider, Reason, Resource, Sign, Switched, ThenRole, Validator,
+    Attribute, AttributeMap, Attributes, Change, DataSource, Fact, Lookup, NameTable, Operation,
+    Provider, Reason, Resource,
 };
 use std::collections::{BTreeMap, BTreeSet};
-use tfsdk_conventions::PropertyPath;
 
 /// Names the values in a resource. `locked` has its attributes in the lock.
 pub fn in_resource(resource: &mut Resource, locked: Option<&AttributeMap>) {
@@ -29,7 +26,7 @@ pub fn in_resource(resource: &mut Resource, locked: Option<&AttributeMap>) {
     let mut keys: BTreeSet<_> = calls.flat_map(keys_of).collect();
     keys.extend(resource.import.iter().cloned());
     if in_object(&mut resource.attributes, locked, &keys, "") {
-        accept_api_values_in(resource);
+        stated_values::in_resource(resource);
     }
 }
 
@@ -196,7 +193,7 @@ fn in_data_source(
         }
     }
     for (_, argument) in &mut source.arguments {
-        accept_api_values(argument);
+        stated_values::in_attribute(argument);
     }
 }
 
@@ -225,9 +222,9 @@ fn in_object(
             let names = documented(attribute);
             adopt(attribute, names, locked);
         }
-        accept_api_values(attribute);
+        stated_values::in_attribute(attribute);
     }
-    accept_api_values_in_relations(attributes);
+    stated_values::in_relations(attributes);
     true
 }
 
@@ -324,90 +321,4 @@ fn released(
         }
     }
     Some(names)
-}
-
-/// The table of an attribute that the document or its own `as` has named.
-fn own_names(attribute: &Attribute) -> Option<NameTable> {
-    let names = attribute.value_names()?;
-    (attribute.is(Fact::NamedValues) || is_stated(attribute)).then_some(names)
-}
-
-/// The mapping and inference may give a value by its name, or as the API has it.
-fn as_name(names: &NameTable) -> impl Fn(&str) -> String {
-    move |text| {
-        if names.has_name(text) {
-            return text.to_owned();
-        }
-        names.name_of(text).to_owned()
-    }
-}
-
-fn accept_api_values(attribute: &mut Attribute) {
-    if let Some(names) = own_names(attribute) {
-        respell(attribute, &as_name(&names));
-    }
-}
-
-/// In the validators that depend on the value of a sibling.
-fn accept_api_values_in_relations(attributes: &mut AttributeMap) {
-    let tables: BTreeMap<_, _> = attributes
-        .iter()
-        .filter_map(|(name, attribute)| Some((name.clone(), own_names(attribute)?)))
-        .collect();
-    for check in attributes
-        .values_mut()
-        .flat_map(|member| &mut member.validators)
-    {
-        if let Validator::OnlyWith { attribute, values }
-        | Validator::NeededWith { attribute, values } = check
-            && let Some(names) = tables.get(&*attribute)
-        {
-            respell_texts(values, &as_name(names));
-        }
-    }
-}
-
-/// In waits, switches and the reset on destroy, which compare Terraform's values. A soft delete compares the API's.
-fn accept_api_values_in(resource: &mut Resource) {
-    let names_at = |address: &str| own_names(resource.attributes.find(address)?);
-    for wait in &mut resource.waiting.waits {
-        if let Sign::Attribute(address) = &wait.sign
-            && let Some(names) = names_at(address)
-        {
-            respell_texts(&mut wait.done, &as_name(&names));
-            respell_texts(&mut wait.fail, &as_name(&names));
-        }
-    }
-    for then in &mut resource.operations.then {
-        let ThenRole::Switch(switch) = &mut then.role else {
-            continue;
-        };
-        let required = switch.requires.iter_mut();
-        let required = required
-            .flat_map(|(address, values)| values.iter_mut().map(move |value| (address, value)));
-        for (address, value) in switch.sets.iter_mut().chain(required) {
-            if let (Switched::To(text), Some(names)) = (value, names_at(address)) {
-                *text = as_name(&names)(text);
-            }
-        }
-    }
-    if let OnDestroy::Reset(values) = &mut resource.on_destroy {
-        for (address, value) in values {
-            if let Some(names) = names_at(address) {
-                respell_literal(value, &as_name(&names));
-            }
-        }
-    }
-    if let Some(mark) = &mut resource.soft_delete {
-        let is_mark =
-            |attribute: &&Attribute| PropertyPath::new(&attribute.wire).to_pointer() == mark.field;
-        if let Some(names) = resource
-            .attributes
-            .values()
-            .find(is_mark)
-            .and_then(own_names)
-        {
-            respell_texts(&mut mark.values, &|text| names.value_of(text).to_owned());
-        }
-    }
 }

@@ -26,6 +26,18 @@ pub fn documented(attribute: &Attribute) -> Option<NameTable> {
     Some(names)
 }
 
+/// The API's `values` of an enum with the names that the mapping may write for them.
+pub fn with_accepted_names(attribute: Option<&Attribute>, mut values: Vec<String>) -> Vec<String> {
+    let names =
+        attribute.and_then(|attribute| attribute.value_names().or_else(|| documented(attribute)));
+    if let Some(names) = names
+        && !values.is_empty()
+    {
+        values.extend(names.rows().iter().map(|(name, _)| name.clone()));
+    }
+    values
+}
+
 /// Whether its scalars are numbers.
 pub fn has_numbers(attribute: &Attribute) -> bool {
     matches!(attribute.kind.innermost(), Kind::Integer | Kind::Number)

@@ -6,7 +6,7 @@ use crate::lower::attribute::address;
 use crate::lower::context::Subject;
 use crate::lower::decided::{self, Aspect};
 use crate::lower::lifecycle::soft_delete;
-use crate::lower::overrides::renaming;
+use crate::lower::overrides::{renaming, value_names};
 use crate::lower::reference::lookup::unmatched;
 use crate::mapping::{Placed, ResourceMapping};
 use crate::model::{Attribute, Kind, Resource, Sent, Switched, Then};
@@ -75,7 +75,10 @@ impl<'a> Statement<'a> {
 
     fn of_other_type(&self) -> Option<Fault> {
         let text = self.value.value.constant()?;
+        let is_name =
+            value_names::documented(self.attribute).is_some_and(|names| names.has_name(text));
         let (fits, help) = match self.attribute.kind {
+            Kind::Integer | Kind::Number if is_name => return None,
             Kind::String | Kind::Scalar(_) => return None,
             Kind::Boolean => (text.parse::<bool>().is_ok(), "write `true` or `false`"),
             Kind::Integer => (text.parse::<i128>().is_ok(), "write an integer"),
@@ -165,6 +168,7 @@ impl<'a> Statement<'a> {
     fn report_unlisted(&self, api: &Api, object: &Schema, sink: &mut Sink) {
         let is_respelled = decided::on_attribute(self.attribute, Aspect::Values);
         let listed = self.listed_values(api, object).unwrap_or_default();
+        let listed = value_names::with_accepted_names(Some(self.attribute), listed);
         if let Some(text) = self.value.value.constant()
             && !is_respelled
             && !listed.is_empty()
