@@ -1,6 +1,6 @@
 //! Reads the labels that a document gives the numbers of an enum.
 //!
-//! ```yaml
+//! ```text
 //! {enum: [1, 2], x-enum-varnames: [Slow, Fast]}
 //! {oneOf: [{const: 1, title: Slow}, {const: 2, title: Fast}]}
 //! {enum: [1, 2], description: "* `1` - Slow\n* `2` - Fast"}
