@@ -132,6 +132,29 @@ async fn an_unread_value_of_any_type_stops_only_an_object_that_others_have_set_u
 }
 
 #[tokio::test]
+async fn a_post_that_needs_no_argument_does_not_stop_for_an_unread_value() {
+    let mut document = only_in_requests(json!({"retention": {"type": "integer"}}));
+    let item = document["paths"]["/widgets/{id}"].as_object_mut().unwrap();
+    let update = item.remove("put").unwrap();
+    item.insert("post".to_owned(), update);
+    let partial_post = |store: &mut Store, line: &str, body: &Json| {
+        store.respond(&line.replace("POST /widgets/", "PATCH /widgets/"), body)
+    };
+    for (presence, is_replacing) in [("required", true), ("optional", false)] {
+        let mapping = mapping(&format!("{{attributes: {{name: {{{presence}: true}}}}}}"));
+        let mut api = api(&document, &mapping, without("retention", partial_post)).await;
+        import(&mut api, json!({"name": "a", "retention": 3650})).await;
+        if is_replacing {
+            let error = api.refused_plan(&json!({"name": "b"})).await;
+            assert!(error.contains("`retention`"), "{error}");
+        } else {
+            api.converges(&json!({"name": "b"})).await;
+        }
+        assert_eq!(api.first()["retention"], 3650);
+    }
+}
+
+#[tokio::test]
 async fn a_value_that_only_the_real_response_has_is_sent_back() {
     let document = only_in_requests(json!({"days": {"type": "integer"}}));
     let mut trusting = api(&document, "", Store::respond).await;
