@@ -14,6 +14,7 @@ use crate::failure::{Failure, Observation};
 use crate::resource::identity::{self, instances};
 use crate::resource::import;
 use crate::resource::lookup::{in_list, occupant};
+use crate::wire::response::decode;
 use tfsdk::Value;
 use tfsdk::resource::CreateResponse;
 
@@ -65,7 +66,7 @@ fn belongs_to_sibling(creation: &Creation<'_>, state: &Value) -> bool {
         && !instances::claim(declaration, exchange.client, state)
 }
 
-/// An id without any value was a free slot, unless the list never has more than ids.
+/// No create has made an element without its required values, so that was a free slot, unless the list never has them.
 async fn was_listed(creation: &Creation<'_>, state: &Value) -> bool {
     let (declaration, exchange) = (creation.declaration, creation.exchange);
     let Some(listed) = creation.before.listed_id(declaration, exchange, state) else {
@@ -75,7 +76,10 @@ async fn was_listed(creation: &Creation<'_>, state: &Value) -> bool {
         return true;
     }
     let (now, _) = Box::pin(in_list::walk_list(declaration, exchange, state, |_| {})).await;
-    !now.element.as_ref().is_some_and(in_list::has_details)
+    !now.element.is_some_and(|element| {
+        let object = decode(declaration.attributes, &element, "").value;
+        in_list::has_required_value(declaration, &object)
+    })
 }
 
 fn is_older(creation: &Creation<'_>, object: &NewObject) -> bool {

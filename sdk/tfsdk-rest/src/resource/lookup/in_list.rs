@@ -11,7 +11,7 @@
 //! because the server may have respelled the id.
 
 use crate::convergence::is_respelled;
-use crate::declaration::{Operation, Resource};
+use crate::declaration::{Operation, Presence, Resource};
 use crate::exchange::Exchange;
 use crate::exchange::elements::{Elements, Found};
 use crate::resource::identity;
@@ -167,13 +167,18 @@ pub(crate) async fn look_alikes(
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct ListedId {
     pub id: Value,
-    /// The element has no other property.
+    /// The element has no value for any argument that a create requires.
     pub is_bare: bool,
 }
 
-/// Whether a listed `element` has more than its id.
-pub(crate) fn has_details(element: &Json) -> bool {
-    element.as_object().into_iter().flatten().count() > 1
+/// Whether a listed `object` has a required argument beside its ids.
+pub(crate) fn has_required_value(declaration: &'static Resource, object: &Value) -> bool {
+    let ids = wire::identity(declaration);
+    declaration.attributes.iter().any(|attribute| {
+        attribute.presence == Presence::Required
+            && !ids.contains(&attribute.name)
+            && !at(object, attribute.name).is_null()
+    })
 }
 
 /// The values of `id_attribute` that the list has below the parents in `known`.
@@ -187,11 +192,11 @@ pub(crate) async fn listed_ids(
     let mut parents = known.clone();
     put(&mut parents, id_attribute, Value::Null);
     let mut ids = Vec::new();
-    let seen = each_in_pages(declaration, exchange, known, pages, |object, json| {
+    let seen = each_in_pages(declaration, exchange, known, pages, |object, _| {
         if !has_other_parent(declaration, &parents, &object) {
             ids.push(ListedId {
                 id: at(&object, id_attribute).clone(),
-                is_bare: !has_details(json),
+                is_bare: !has_required_value(declaration, &object),
             });
         }
         ControlFlow::Continue(())
