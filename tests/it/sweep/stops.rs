@@ -18,10 +18,10 @@ const LIMITS: &[(&str, u64)] = &[
     ("tasks", 0),
     ("relay", 141),
     ("pump", 0),
-    ("objects", 100),
-    ("objects as map", 100),
+    ("objects", 46),
+    ("objects as map", 46),
     ("inferred", 0),
-    ("sequences", 100),
+    ("sequences", 0),
 ];
 
 /// The stops that a provider has reported.
