@@ -60,7 +60,7 @@ resources:
         - rule: kind.documented_names
           because: in the document, `1` is `low`, `2` is `high`
         - rule: kind.named_values
-          because: 'users write names for its numbers; `type: integer` keeps the numbers, and `as` gives other names'
+          because: users write names for its numbers
       name:
         wire: name
         kind: string
@@ -234,7 +234,7 @@ data_sources:
         - rule: kind.documented_names
           because: in the document, `1` is `low`, `2` is `high`
         - rule: kind.named_values
-          because: 'users write names for its numbers; `type: integer` keeps the numbers, and `as` gives other names'
+          because: users write names for its numbers
       name:
         wire: name
         kind: string

@@ -55,7 +55,7 @@ resources:
         - rule: kind.documented_names
           because: in the document, `1` is `kale`, `2` is `runner_bean`
         - rule: kind.named_values
-          because: 'users write names for its numbers; `type: integer` keeps the numbers, and `as` gives other names'
+          because: users write names for its numbers
       fence:
         wire: fence
         kind:
@@ -87,7 +87,7 @@ resources:
               - rule: kind.documented_names
                 because: in the document, `0` is `oak`, `1` is `pine`
               - rule: kind.named_values
-                because: 'users write names for its numbers; `type: integer` keeps the numbers, and `as` gives other names'
+                because: users write names for its numbers
         presence: optional_computed
         plan: keeps_prior_value
         sent: always
@@ -227,7 +227,7 @@ resources:
         - rule: kind.documented_names
           because: in the document, `-1` is `down`, `1` is `up`
         - rule: kind.named_values
-          because: 'users write names for its numbers; `type: integer` keeps the numbers, and `as` gives other names'
+          because: users write names for its numbers
       soil:
         wire: soil
         conversions:
@@ -250,7 +250,7 @@ resources:
         - rule: kind.documented_names
           because: in the document, `1` is `sand`, `2` is `heavy_clay`
         - rule: kind.named_values
-          because: 'users write names for its numbers; `type: integer` keeps the numbers, and `as` gives other names'
+          because: users write names for its numbers
       twice:
         wire: twice
         kind: integer
@@ -396,7 +396,7 @@ data_sources:
         - rule: kind.documented_names
           because: in the document, `1` is `light`, `2` is `deep`
         - rule: kind.named_values
-          because: 'users write names for its numbers; `type: integer` keeps the numbers, and `as` gives other names'
+          because: users write names for its numbers
       soil:
         wire: soil
         conversions:
@@ -410,7 +410,7 @@ data_sources:
         equality: exact
         reasons:
         - rule: kind.named_values
-          because: 'users write names for its numbers; `type: integer` keeps the numbers, and `as` gives other names'
+          because: users write names for its numbers
     attributes:
       amounts:
         wire: amounts
@@ -450,7 +450,7 @@ data_sources:
         - rule: kind.documented_names
           because: in the document, `1` is `kale`, `2` is `runner_bean`
         - rule: kind.named_values
-          because: 'users write names for its numbers; `type: integer` keeps the numbers, and `as` gives other names'
+          because: users write names for its numbers
       fence:
         wire: fence
         kind:
@@ -474,7 +474,7 @@ data_sources:
               - rule: kind.documented_names
                 because: in the document, `0` is `oak`, `1` is `pine`
               - rule: kind.named_values
-                because: 'users write names for its numbers; `type: integer` keeps the numbers, and `as` gives other names'
+                because: users write names for its numbers
         presence: computed
         plan: keeps_prior_value
         sent: always
@@ -586,7 +586,7 @@ data_sources:
         - rule: kind.documented_names
           because: in the document, `-1` is `down`, `1` is `up`
         - rule: kind.named_values
-          because: 'users write names for its numbers; `type: integer` keeps the numbers, and `as` gives other names'
+          because: users write names for its numbers
       soil:
         wire: soil
         conversions:
@@ -607,7 +607,7 @@ data_sources:
         - rule: kind.documented_names
           because: in the document, `1` is `sand`, `2` is `heavy_clay`
         - rule: kind.named_values
-          because: 'users write names for its numbers; `type: integer` keeps the numbers, and `as` gives other names'
+          because: users write names for its numbers
       twice:
         wire: twice
         kind: integer
