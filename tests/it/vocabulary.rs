@@ -90,8 +90,6 @@ const UNUSED: &[(&str, &str)] = &[
         "Binding::refreshed_from_list",
         "see `convergence::shared_lists`",
     ),
-    ("Resource::cascades", "see `convergence::cascades`"),
-    ("cascade::cascade", "see `convergence::cascades`"),
     ("Resource::safeguards", "see `convergence::safeguards`"),
     (
         "Resource::default_values",

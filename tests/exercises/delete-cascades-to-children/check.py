@@ -34,7 +34,8 @@ with Case(__file__) as case:
     for command in [["apply", "-replace=acme_hive.h"], ["destroy"]]:
         result = case.terraform(*command, "-auto-approve")
         assert result.returncode and "force_destroy" in result.stdout + result.stderr, result
-        assert list(store["frames"]) == ["theirs"], store
+        assert "theirs" in store["frames"], store
+    assert list(store["frames"]) == ["theirs"], store
 
     case.requests.clear()
     case.apply(hive("force_destroy = true"))

@@ -15,7 +15,7 @@
 //! | Which updates change its outputs, and the ids of its elements? | `outputs` |
 //! | Does it keep a secret that an update omits, or has as a mask? | `secrets` |
 //! | Does a destroy delete the object? | `destroy` |
-//! | Can its parents be updated and destroyed while it exists? | `parents` |
+//! | Can its parents be updated and destroyed while it exists, and does that delete it? | `parents`, `trees` |
 //! | Do the data sources and the list resource return it, with its values? | `lists`, `listed_values` |
 //! | Does the provider wait until a write has finished? | `wait` |
 //! | Does an argument work alone if the server derives another from it? | `derived`, `subsets` |
@@ -48,6 +48,7 @@ mod secrets;
 mod singleton;
 mod smallest;
 mod subsets;
+mod trees;
 mod untried;
 mod update;
 mod wait;

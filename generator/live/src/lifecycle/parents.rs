@@ -27,15 +27,19 @@ impl Lifecycle<'_> {
             return;
         }
         let has_parents = self.test_plan.references.values().any(|one| one.is_needed);
-        if !has_parents || !self.has_settled_subject().await && !self.recreate().await {
+        if !has_parents {
+            return self.check_tree().await;
+        }
+        if !self.has_settled_subject().await && !self.recreate().await {
             return;
         }
         if self.update_parents().await {
             self.destroy_parents().await;
+            self.check_tree().await;
         }
     }
 
-    async fn has_settled_subject(&mut self) -> bool {
+    pub(super) async fn has_settled_subject(&mut self) -> bool {
         !self.state().is_null() && self.expect_empty_plan("").await.is_ok()
     }
 
@@ -133,7 +137,7 @@ impl Lifecycle<'_> {
     }
 
     /// Returns whether it is gone.
-    async fn discard_subject(&mut self) -> bool {
+    pub(super) async fn discard_subject(&mut self) -> bool {
         self.fixture.discard(&self.subject.clone()).await;
         let server = &self.context.server;
         let index = server.latest(&self.subject.marker);

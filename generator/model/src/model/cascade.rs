@@ -59,6 +59,14 @@ impl Provider {
         (!cascades.children.is_empty()).then_some(cascades)
     }
 
+    /// Whether the provider looks for the `child` objects of a `parent`, or the mapping has declined that.
+    pub fn is_cascade_decided(&self, parent: &str, child: &str) -> bool {
+        let cascades = self.extensions.cascades.get(parent);
+        cascades.is_some_and(|cascades| {
+            cascades.types().contains(child) || cascades.declined.contains(child)
+        })
+    }
+
     /// The argument such as `force_destroy` that the runtime adds to the type's attributes.
     pub fn added_force_argument(&self, type_name: &str) -> Option<&str> {
         let name = self.cascades(type_name)?.forced_by.as_str();

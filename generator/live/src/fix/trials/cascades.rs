@@ -15,7 +15,7 @@ impl ResourceTest<'_, '_> {
         for (parent, argument) in self.cascades.take() {
             let mut fixer = self.fixer.borrow_mut();
             let model = &fixer.analysis.model;
-            if fixer.is_assumed(&parent) || is_decided(model, &parent, self.type_name) {
+            if fixer.is_assumed(&parent) || model.is_cascade_decided(&parent, self.type_name) {
                 continue;
             }
             let child = fixer.analysis.short(self.type_name);
@@ -53,14 +53,6 @@ impl ResourceTest<'_, '_> {
         }
         suggestions
     }
-}
-
-/// Whether the provider looks for such children already, or the mapping has declined that.
-fn is_decided(model: &Provider, parent: &str, child: &str) -> bool {
-    let cascades = model.extensions.cascades.get(parent);
-    cascades.is_some_and(|cascades| {
-        cascades.types().contains(child) || cascades.declined.contains(child)
-    })
 }
 
 fn is_only_reference(model: &Provider, parent: &str, child: &str, argument: &str) -> bool {

@@ -10,7 +10,7 @@ use super::link::{Parent, Referrer};
 use crate::lexicon::cascades::Taken;
 use crate::lexicon::{last_word, split};
 use crate::lower::reference::operation_index::Calls;
-use crate::model::{Argument, Cascade, Presence, ReferenceEvidence, Resource};
+use crate::model::{Argument, Cascade, Presence, Resource};
 use crate::naming;
 use crate::openapi::{Api, Location, Shape};
 
@@ -52,20 +52,8 @@ pub fn children(api: &Api, calls: &Calls, parent: Parent<'_>) -> Vec<Cascade> {
         return Vec::new();
     }
     let taken = taken(api, calls, parent.type_name, parent.resource);
-    let is_taken = |child: &&Referrer<'_>| {
-        let is_descendant =
-            child.reference.evidence == ReferenceEvidence::Path || is_tree_link(parent, child);
-        let is_named =
-            taken.nouns.contains(&last_word(child.type_name)) && is_main_link(parent, child);
-        let is_dependent = is_descendant || is_required(child);
-        is_named || (taken.descendants && is_descendant) || (taken.everything && is_dependent)
-    };
-    let candidates = parent
-        .referrers
-        .iter()
-        .filter(|child| !child.reference.tentative && child.is_single());
-    candidates
-        .filter(is_taken)
+    (parent.referrers.iter())
+        .filter(|child| child.is_single() && is_taken(&taken, parent, child))
         .filter(|child| !is_managed_by_parent(parent.resource, child))
         .filter_map(|child| {
             parent
@@ -73,6 +61,25 @@ pub fn children(api: &Api, calls: &Calls, parent: Parent<'_>) -> Vec<Cascade> {
                 .ok()
         })
         .collect()
+}
+
+fn is_taken(taken: &Taken, parent: Parent<'_>, child: &Referrer<'_>) -> bool {
+    // In these two cases, the description also confirms a tentative reference.
+    if taken.nouns.contains(&last_word(child.type_name)) && is_main_link(parent, child) {
+        return true;
+    }
+    if is_in_path(child) || is_tree_link(parent, child) {
+        return taken.descendants || taken.everything;
+    }
+    taken.everything && is_required(child) && !child.reference.tentative
+}
+
+fn is_in_path(child: &Referrer<'_>) -> bool {
+    let create = &child.resource.operations.create;
+    create
+        .path_parameters
+        .values()
+        .any(|name| name == child.address)
 }
 
 /// Whether it is the `parent_id` of the parent's own type, and not a link such as `replaced_by`.
@@ -95,7 +102,7 @@ fn is_required(child: &Referrer<'_>) -> bool {
         .attributes
         .chain_to(child.address)
         .unwrap_or_default();
-    child.reference.evidence == ReferenceEvidence::Path
+    is_in_path(child)
         || chain
             .iter()
             .all(|attribute| attribute.presence == Presence::Required)
