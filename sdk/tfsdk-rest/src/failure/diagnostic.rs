@@ -1,7 +1,7 @@
 //! How Terraform shows a [`Failure`]: with which first sentence, and at which arguments.
 
 use super::Failure;
-use tfsdk::{AttributePath, Diagnostics};
+use tfsdk::{AttributePath, Diagnostics, Step};
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(super) struct Presentation {
@@ -19,6 +19,15 @@ impl Failure {
     pub(crate) fn at(mut self, path: AttributePath) -> Self {
         self.presentation().attribute = Some(path);
         self
+    }
+
+    /// The same for a dotted address such as `metadata.name`.
+    #[must_use]
+    pub(crate) fn at_address(self, address: &str) -> Self {
+        let steps = address
+            .split('.')
+            .map(|name| Step::Attribute(name.to_owned()));
+        self.at(steps.collect())
     }
 
     pub(crate) fn attribute(&self) -> Option<&AttributePath> {

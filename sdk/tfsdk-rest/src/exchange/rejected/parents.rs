@@ -1,29 +1,34 @@
 //! Reports a 404 of `POST /events/{event}/tags`, or of its list, at the argument `event`.
 
-use crate::declaration::Operation;
+use crate::declaration::{Attribute, Operation};
 use crate::exchange::Exchange;
 use crate::failure::Failure;
-use crate::value::declared;
+use crate::value::{at, declared};
+use crate::wire::identity;
 use crate::wire::request::{parameter_attribute, path};
-use tfsdk::AttributePath;
 
 impl Exchange<'_> {
-    /// The arguments in the path of `operation` before its last segment, the outermost first.
+    /// The arguments in the path of `operation`, the outermost first, but for the object's own id at its end.
     pub(crate) fn parents(&self, operation: &Operation) -> Vec<&'static str> {
-        let template = operation.path.trim_end_matches('/');
-        let (above, _) = template.rsplit_once('/').unwrap_or_default();
-        path::parameters(above)
+        let mut names: Vec<&'static str> = path::parameters(operation.path)
             .filter_map(|name| parameter_attribute(name, self.attributes, self.path_parameters))
-            .filter(|name| {
-                declared(self.attributes, name).is_some_and(|parent| parent.is_argument())
-            })
-            .collect()
+            .collect();
+        let own_id = self.resource.and_then(|resource| identity(resource).pop());
+        if operation.path.trim_end_matches('/').ends_with('}') && names.last() == own_id.as_ref() {
+            names.pop();
+        }
+        names.retain(|name| declared(self.attributes, name).is_some_and(Attribute::is_argument));
+        names
     }
 
     /// Reports `gone` at the parent that the server names, or else at the innermost one.
     pub(crate) fn at_missing_parent(&self, operation: &Operation, gone: Failure) -> Failure {
         let mut parents = self.parents(operation);
-        let is_named = |name: &&str| gone.rejection().mentions(name.trim_end_matches("_id"));
+        let mentions = |word: &str| !word.is_empty() && gone.rejection().mentions(word);
+        let is_named = |name: &&str| {
+            mentions(name.trim_end_matches("_id"))
+                || at(self.arguments, name).as_str().is_some_and(mentions)
+        };
         if parents.iter().any(is_named) {
             parents.retain(is_named);
         }
@@ -38,10 +43,7 @@ impl Exchange<'_> {
             return gone;
         };
         let names = parents.join("` or `");
-        let path = innermost
-            .split('.')
-            .fold(AttributePath::root(), |path, name| path.attribute(name));
-        gone.at(path)
+        gone.at_address(innermost)
             .introduced_by(&format!("The API did not find this `{names}`."))
     }
 }

@@ -254,12 +254,18 @@ async fn refuse_if_found(
     found: Option<Decoded>,
 ) -> Result<Before, Failure> {
     if let Some(found) = found {
-        return Err(Failure::new(format!(
+        let failure = Failure::new(format!(
             "The object already exists{}, and creating it could overwrite it. Import it to \
              manage it, or delete it first.{}",
             identity::shown_ids(declaration, exchange, &as_state(declaration, plan, &found)),
             import::id_format(declaration)
-        )));
+        ));
+        let configured_id =
+            identity::own_id(declaration).filter(|name| !at(plan, name).is_unknown());
+        return Err(match configured_id {
+            Some(name) => failure.at_address(name),
+            None => failure,
+        });
     }
     Ok(vacant_or_namesake(declaration, exchange, plan).await)
 }
