@@ -247,7 +247,7 @@ fn pages_state_the_default_that_the_server_applies() {
         &project.read("out/docs/resources/cow.md"),
         &[
             "Changing any argument replaces the cow.",
-            "`legs` (Number) Defaults to `4`.",
+            "`legs` (Number, Computed until set) Defaults to `4`.",
         ],
     );
 }

@@ -28,7 +28,7 @@ fn a_list_or_a_table_that_explains_an_enum_stays_beside_its_allowed_values() {
         &page("", "resources/plot"),
         &[
             "State of the plot\n  - `sown` - Sown\n  - `fallow` - Resting\n  - `None` - None\n\n  Allowed values: `sown`, `fallow`.\n",
-            "(String) Enable the fence.\n  - true\n  - false\n\n  Allowed values: `true`, `false`.\n",
+            "(String, Computed until set) Enable the fence.\n  - true\n  - false\n\n  Allowed values: `true`, `false`.\n",
             "  | sun | Six hours a day or more. |\n  | shade | Fewer hours. |\n\n  Allowed values: `sun`, `shade`.\n",
         ],
     );
@@ -215,6 +215,7 @@ fn the_lock_keeps_the_categories_but_not_those_of_the_mapping() {
     assert_eq!(category("a_pot"), "\"Raised Beds\"");
 
     generate(17, "", "");
+    assert_eq!(category("b_pot"), "\"SSH Keys\"");
     assert_eq!(category("q_pot"), "\"Raised Beds\"");
 }
 

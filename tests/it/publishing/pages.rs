@@ -284,7 +284,7 @@ components:
         &page("{}"),
         &[
             "`heated` (Boolean)\n",
-            "`seats` (Number)\n",
+            "`seats` (Number, Computed until set)\n",
             "](../guides/resource-behavior.md)",
         ],
     );

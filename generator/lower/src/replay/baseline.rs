@@ -24,7 +24,7 @@ pub fn baseline(path: &Path) -> Option<Provider> {
             in_resources = field == "resources";
             return matches!(
                 field,
-                "description" | "references" | "pages" | "candidates" | "skipped"
+                "description" | "references" | "candidates" | "skipped"
             );
         }
         match field.as_bytes() {
@@ -32,6 +32,8 @@ pub fn baseline(path: &Path) -> Option<Provider> {
             // Lowering needs the facts of a resource and of its top-level attributes.
             b"reasons" => !(in_resources && matches!(depth, RESOURCE_DEPTH | ROOT_ATTRIBUTE_DEPTH)),
             b"example" => owner == "Attribute",
+            // Of the pages, lowering needs only the categories.
+            b"note" | b"examples" | b"arguments" => owner == "Page",
             b"description" | b"doubts" => true,
             _ => false,
         }

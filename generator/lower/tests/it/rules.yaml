@@ -149,6 +149,7 @@ rows:
             content:
               application/json:
                 schema:
+                  $ref: null
                   type: object
                   required: [name]
                   properties:

@@ -28,15 +28,15 @@ impl Sampler<'_> {
         if !self.may_vary(name, attribute, smallest) || !is_self_contained(attribute, value) {
             return None;
         }
-        let own = &smallest[name];
         if test_plan.name.as_deref() == Some(name) {
-            return self.example_name(attribute, value.as_str()?, own);
+            return self.example_name(attribute, value.as_str()?, &smallest[name]);
         }
         let mut safe = value.clone();
         self.make_value_unique(name, attribute, &attribute.kind, &mut safe);
-        let loses_marker =
-            marks::has_mark(own, self.marker) && !marks::has_mark(&safe, self.marker);
-        if loses_marker {
+        let mut config = smallest.clone();
+        body::set(&mut config, name, safe.clone());
+        // The test recognises its object by the marker, which may have been in this argument alone.
+        if marks::has_mark(smallest, self.marker) && !marks::has_mark(&config, self.marker) {
             safe = self.marked(attribute, safe.as_str()?)?;
         }
         let is_allowed =

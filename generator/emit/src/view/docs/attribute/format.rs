@@ -60,7 +60,9 @@ fn format_of(attribute: &Attribute) -> Option<(String, &str)> {
         Some(Form::Duration) => describe_duration(attribute),
         Some(form) => describe(form),
         None if is_email => ("an email address", "someone@example.com"),
-        None if attribute.equality == Equality::Json => ("a JSON document", ""),
+        None if attribute.equality == Equality::Json && !attribute.description.contains("JSON") => {
+            ("a JSON document", "")
+        }
         None => {
             let OtherFormat { format, example } = Reason::find(&attribute.reasons)?;
             return Some((format!("in the format {}", code(format)), example));
