@@ -112,7 +112,7 @@ async fn a_member_follows_its_list_or_its_own_element() {
     let map: fn(u32) -> Json = |port| json!({"a": {"port": 1}, "b": {"port": port}});
     let shapes = [
         ("{order: {key: name}}", list),
-        ("{type: set}", list),
+        ("{order: ignore}", list),
         ("{type: map, order: {key: name}}", map),
     ];
     for (shape, rules) in shapes {

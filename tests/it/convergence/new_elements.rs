@@ -59,7 +59,7 @@ async fn defaults_are_in_neither_the_plan_nor_the_state() {
     for (update, entry) in [
         ("patch", "{}"),
         ("put", "{}"),
-        ("put", "{attributes: {steps: {type: set}}}"),
+        ("put", "{attributes: {steps: {order: ignore}}}"),
         ("patch", "{attributes: {steps: {order: {key: title}}}}"),
     ] {
         let mut api = filling_in(update, entry).await;

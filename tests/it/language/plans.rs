@@ -76,10 +76,6 @@ fn an_output_changes_only_with_other_arguments() {
             "has a default",
         ),
         (
-            "steps: {type: set}, steps.rank: {volatile: {with: name}}",
-            "in a set",
-        ),
-        (
             "handle: {stable: true, volatile: {with: name}}",
             "contradict",
         ),

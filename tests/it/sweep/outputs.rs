@@ -15,7 +15,7 @@ const ARGUMENTS: [&str; 4] = ["name", "note", "size", "rules"];
 enum Shape {
     List,
     KeyedList,
-    Set,
+    UnorderedList,
     Map,
 }
 
@@ -30,7 +30,12 @@ impl Draw {
     fn new(dice: &mut Dice) -> Self {
         Self {
             method: dice.pick(&["put", "patch"]),
-            shape: dice.pick(&[Shape::List, Shape::KeyedList, Shape::Set, Shape::Map]),
+            shape: dice.pick(&[
+                Shape::List,
+                Shape::KeyedList,
+                Shape::UnorderedList,
+                Shape::Map,
+            ]),
             sources: [dice.pick(&ARGUMENTS), dice.pick(&ARGUMENTS)],
         }
     }
@@ -48,7 +53,7 @@ impl Draw {
         let rules = match self.shape {
             Shape::List => json!({"order": "keep"}),
             Shape::KeyedList => json!({"order": {"key": "name"}}),
-            Shape::Set => json!({"type": "set"}),
+            Shape::UnorderedList => json!({"order": "ignore"}),
             Shape::Map => json!({"type": "map", "order": {"key": "name"}}),
         };
         let attributes = json!({"rules": rules, "handle": {"volatile": {"with": self.sources}},

@@ -13,7 +13,7 @@
 use super::Lifecycle;
 use super::samples::Sample;
 use crate::body;
-use crate::outcome::{Cause, Checked};
+use crate::outcome::{Cause, Checked, Step};
 use crate::plan::is_stated;
 use crate::table::outputs::{Effect, OutputUpdate, Renewal, RenewedMembers};
 use gen_model::model::{Attribute, Kind, PlanRule, Presence};
@@ -73,7 +73,7 @@ impl Lifecycle<'_> {
         }
         for path in self.sampled_paths() {
             let members = self.kept_members(&path);
-            if members.is_empty() || self.has_tried(&path) || !self.has_passed_update(&path) {
+            if members.is_empty() || self.has_tried(&path) || !self.is_update_proven(&path) {
                 continue;
             }
             let config = self.subject.config.clone();
@@ -98,6 +98,11 @@ impl Lifecycle<'_> {
         true
     }
 
+    /// The argument may be a suspect all the same, since a renewed id fails the updates of others.
+    fn is_update_proven(&self, path: &str) -> bool {
+        self.outcome.is_proven(Step::Update, path)
+    }
+
     fn has_tried(&self, path: &str) -> bool {
         let (tried, operations) = (
             self.context.renewed_members.borrow(),
@@ -115,7 +120,7 @@ impl Lifecycle<'_> {
         let Some(list) = self.test_plan.attribute(path) else {
             return Vec::new();
         };
-        let (Kind::List(element) | Kind::Set(element)) = &list.kind else {
+        let Kind::List(element) = &list.kind else {
             return Vec::new();
         };
         if has_own_requests || !self.is_read(path) {
@@ -126,8 +131,7 @@ impl Lifecycle<'_> {
             // Requests may list an `id`, by which some servers recognise an element.
             let is_optional_id = name == "id"
                 && member.presence == Presence::OptionalComputed
-                && member.default.is_none()
-                && matches!(list.kind, Kind::List(_));
+                && member.default.is_none();
             let is_of_server = member.presence == Presence::Computed || is_optional_id;
             if is_of_server && is_kept_scalar(member) {
                 names.push(name.clone());
@@ -198,7 +202,7 @@ impl Lifecycle<'_> {
         paths.retain(|other| {
             body::root(other) != body::root(path)
                 && self.is_updated_in_place(other)
-                && self.has_passed_update(other)
+                && self.is_update_proven(other)
         });
         let other = paths.into_iter().next()?;
         let sample = self.samples(std::slice::from_ref(&other)).await.pop()?;

@@ -3,14 +3,15 @@
 
 use super::findings::Findings;
 use crate::diagnostic::{harmless, nearest};
-use crate::model::{Attribute, AttributeMap, Kind, Presence, Resource};
+use crate::model::{AttributeMap, Resource};
 
 pub(super) fn check(name: &str, resource: &Resource, findings: &mut Findings) {
     let attributes = &resource.attributes;
     for (address, output) in attributes.dependent_outputs() {
         let place = format!("{name}.{address}");
-        if let Some(why) = obstacle(attributes, &address, output) {
-            findings.add_with_fix(&place, "volatile", why, Some("write `volatile: true`"));
+        if output.default.is_some() {
+            let why = "it has a default, so it cannot change with another argument";
+            findings.add_with_fix(&place, "volatile", why, Some("remove one of the two"));
         }
         for argument in &output.changes_with {
             if let Some((why, fix)) = wrong_argument(attributes, &address, argument) {
@@ -18,20 +19,6 @@ pub(super) fn check(name: &str, resource: &Resource, findings: &mut Findings) {
             }
         }
     }
-}
-
-/// Why no plan can follow the line for the attribute at `address`, if so.
-fn obstacle(attributes: &AttributeMap, address: &str, output: &Attribute) -> Option<&'static str> {
-    if output.default.is_some() {
-        return Some("it has a default, so it cannot change with another argument");
-    }
-    let chain = attributes.chain_to(address)?;
-    let (_, outer) = chain.split_last()?;
-    let is_set = |attribute: &&Attribute| matches!(attribute.kind, Kind::Set(_));
-    if output.presence == Presence::OptionalComputed && outer.iter().any(is_set) {
-        return Some("it is in a set, so no plan can tell which elements leave it to the server");
-    }
-    None
 }
 
 /// Why the attribute at `address` cannot change with `argument`, and the fix.

@@ -5,6 +5,7 @@
 //! | A read returns `owner` only with `?expand=owner` | That query for the read (a *selection*) |
 //! | A create without the required `rank` works | `optional` |
 //! | The server counts a number by itself | `computed` |
+//! | Any update gives the elements of a list new ids, which has failed a check | `volatile` |
 //! | One request empties a free-form object, such as a JSON argument | Its `clear` |
 //!
 //! The first two let the experiment see more, so it is repeated with them. `withdrawal` takes back harmful ones.
@@ -112,6 +113,16 @@ impl ResourceTest<'_, '_> {
         });
         lines.extend(fixes.into_iter().map(|fix| Line::new(fix, Kind::Observed)));
         self.set_lines(lines)
+    }
+
+    /// Adds the lines for the renewed members of elements, if a write has failed for one. Returns whether there are any.
+    pub(super) fn add_renewals(&mut self) -> bool {
+        let (fixes, outcome) = (self.renewal_lines(), &self.best.outcome);
+        let has_failed_for = |fix: &Fix| {
+            let mut groups = outcome.failed_groups.iter();
+            groups.any(|group| fix.attribute_path() == Some(group.failure.attribute.as_str()))
+        };
+        fixes.iter().any(has_failed_for) && self.add_observed(fixes)
     }
 
     /// Adds the query with which the read returns more. Returns whether there is one.

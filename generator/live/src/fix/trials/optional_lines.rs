@@ -19,6 +19,7 @@ impl ResourceTest<'_, '_> {
         self.refresh_lines()
             .into_iter()
             .chain(self.stable_rule())
+            .chain(self.volatile_suggestions())
             .collect()
     }
 
@@ -96,7 +97,7 @@ impl ResourceTest<'_, '_> {
     }
 
     /// `volatile` for the members of elements that the server renews, such as their ids.
-    fn renewal_lines(&self) -> Vec<Fix> {
+    pub(super) fn renewal_lines(&self) -> Vec<Fix> {
         let Some(test_plan) = self.test_plan() else {
             return Vec::new();
         };
@@ -143,6 +144,17 @@ impl ResourceTest<'_, '_> {
     fn is_writable(&self, fix: &Fix) -> bool {
         let fixer = self.fixer.borrow();
         fixer.may_write() && fixer.can_add(self.type_name, fix)
+    }
+
+    /// The lines with `volatile` that this run does not write.
+    fn volatile_suggestions(&self) -> Vec<Addition> {
+        let mut lines = [self.dependency_lines(), self.renewal_lines()].concat();
+        lines.retain(|fix| !self.is_writable(fix));
+        let fixer = self.fixer.borrow();
+        lines
+            .iter()
+            .flat_map(|fix| fixer.additions_for(self.type_name, fix))
+            .collect()
     }
 
     /// One rule for those that are not written: `{match: "pet:{created_at,owner}", stable: true}`.

@@ -57,6 +57,11 @@ impl ResourceTest<'_, '_> {
         self.best.outcome = self
             .run_lifecycle(&self.best.analysis, Scope::Screening)
             .await?;
+        if !self.is_stopped() && self.add_renewals() {
+            self.best.outcome = self
+                .run_lifecycle(&self.best.analysis, Scope::Screening)
+                .await?;
+        }
         if self.is_stopped() {
             return Ok(Next::Conclude);
         }

@@ -127,8 +127,8 @@ fn configurable_part(kind: &Kind, value: &Value, steps: &[&str]) -> Value {
     }
 }
 
-/// Calls `visitor` with each object that `steps` lead to in `value`, and with its configuration. That is null in a set,
-/// whose elements have no position, and where only a computed attribute may have `changes_with`.
+/// Calls `visitor` with each object that `steps` lead to in `value`, and with its configuration. A set with computed
+/// members is computed as a whole, and so has none.
 fn visit_parents(
     kind: &Kind,
     steps: &[&str],

@@ -8,10 +8,10 @@
 //! ```
 //!
 //! A member stays unknown if any prior element has a value for it, as after an import. The new element may be an edit of
-//! that one, and null would then remove the value.
+//! that one, and null would then remove the value. Sets have no such members, since their elements must be wholly known.
 
 use crate::declaration::{Attribute, Kind};
-use crate::value::{collection, elements, member};
+use crate::value::{elements, member};
 use tfsdk::Value;
 
 /// `prior` is null for a create.
@@ -52,7 +52,7 @@ fn find_members(
                 path.pop();
             }
         }
-        Kind::List(inner) | Kind::Set(inner) => {
+        Kind::List(inner) => {
             let all: Vec<&Value> = priors.iter().flat_map(|prior| elements(prior)).collect();
             find_members(inner, &all, path, found);
         }
@@ -77,7 +77,7 @@ fn omit(kind: &Kind, path: &[&str], config: &Value, planned: &mut Value) {
         }
         return;
     };
-    match (kind, &mut *planned) {
+    match (kind, planned) {
         (Kind::Object(members), Value::Object(values)) => {
             let attribute = members.iter().find(|attribute| attribute.name == *name);
             if let Some((attribute, value)) = attribute.zip(values.get_mut(*name)) {
@@ -89,13 +89,6 @@ fn omit(kind: &Kind, path: &[&str], config: &Value, planned: &mut Value) {
                 let configured = elements(config).get(position).unwrap_or(&Value::Null);
                 omit(inner, path, configured, element);
             }
-        }
-        // Its elements have no position. But if no configured value is unknown, each unknown one is unconfigured.
-        (Kind::Set(inner), Value::Set(all)) if config.is_wholly_known() => {
-            for element in all.iter_mut() {
-                omit(inner, path, &Value::Null, element);
-            }
-            *planned = collection(kind, std::mem::take(all));
         }
         (Kind::Map(inner), Value::Map(entries)) => {
             for (key, entry) in entries {

@@ -21,8 +21,9 @@ with Case(__file__) as case:
     unknown = {line.split()[1] for line in plan if "(known after apply)" in line}
     assert unknown == {"id"} and len(plan) == 6 + 20 * 4, (len(plan), unknown)
     case.expect_empty_plan()
-    refresh = case.terraform("plan", "-refresh-only", "-detailed-exitcode")
-    assert refresh.returncode == 0, refresh.stdout
+    applied = case.state()
+    assert case.terraform("apply", "-refresh-only", "-auto-approve").returncode == 0
+    assert case.state() == applied, case.state()
 
     assert case.run("terraform", "state", "rm", "acme_routine.r").returncode == 0
     assert case.terraform("import", "acme_routine.r", "1").returncode == 0
