@@ -58,6 +58,20 @@ fn only_a_number_that_is_no_count_is_published_by_its_bare_name() {
 }
 
 #[test]
+fn a_shared_path_parameter_is_only_a_guess() {
+    let calls = "post /racks name! Rack=id,name
+        get /racks/{place_id} - Rack=id,name
+        delete /racks/{place_id} - -
+        crud /widgets place_id! Widget=id,place_id";
+    let model = regenerated(None, &document(calls), "version: 7");
+    let guess = &model.references["acme_widget"]["place_id"];
+    assert_eq!(
+        (guess.resource.as_str(), guess.tentative),
+        ("acme_rack", true)
+    );
+}
+
+#[test]
 fn an_entry_states_or_denies_a_target() {
     let model = with_entries(
         "place: {reference: shelf.slug, rename: home}, places: {reference: acme_shelf}, shelf_id: {reference: false}",

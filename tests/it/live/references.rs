@@ -180,7 +180,12 @@ fn the_defaults_of_an_object_that_only_links_others_are_found() {
     shop.project.overridden("van --fix", rules, 0);
     assert_eq!(
         super::updates::entry(&shop, "van")["attributes"],
-        json!({"weight": {"default": 100}, "lanes": {"default": "1-4"}})
+        json!({
+            "weight": {"default": 100},
+            "lanes": {"default": "1-4"},
+            "top_shelf": {"reference": "shelf.id"},
+            "low_shelf": {"reference": "shelf.id"},
+        })
     );
     shop.assert_untouched();
 }

@@ -6,7 +6,7 @@ use super::updates::vans;
 use serde_json::json;
 
 const STATED: &str = "version: 7\nresources: {van: {attributes: {home: {reference: shelf}}}}\n";
-const LINK: &str = "[`shop_shelf`](shelf.md)";
+const LINK: &str = "[`shop_shelf`](../resources/shelf.md)";
 
 /// Takes only the id of an existing shelf, as a number or a string.
 fn checking(call: &mut Call) -> Response {

@@ -9,7 +9,7 @@ pub(super) mod shape;
 pub(super) mod syntax;
 
 use super::keys::{Block, BlockKey, FAMILIES};
-use super::{AttributeMapping, Mapping, OperationMapping, Placed, ResourceMapping, Step, keys};
+use super::{Mapping, OperationMapping, Placed, ResourceMapping, Step, keys};
 use crate::diagnostic::{Code, Diagnostic, Sink, nearest};
 use crate::source::{Position, Tree};
 use contradiction::Section;

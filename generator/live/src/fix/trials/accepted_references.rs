@@ -56,8 +56,10 @@ impl ResourceTest<'_, '_> {
                 .resources
                 .get(self.type_name)?
                 .denies_reference(&address);
-        // The test may also have a form of the overrides as the target, or a parent's parent from the parent.
-        let is_plain = model.resources.contains_key(&used.type_name) && !used.is_placeholder;
+        // A form of the overrides is no resource, and a path parameter may come from any object that has it too.
+        let is_plain = model.resources.contains_key(&used.type_name)
+            && !used.is_placeholder
+            && !used.is_parent;
         if is_decided || !is_plain {
             return None;
         }

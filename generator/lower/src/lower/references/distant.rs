@@ -150,13 +150,19 @@ impl<'a> Argument<'a> {
         }
     }
 
-    /// Whether its values can only be ids.
-    pub fn is_id(&self) -> bool {
-        self.is_id
+    /// Whether it holds a key, and its name is that of the type or its collection. A path parameter of the same name is
+    /// not enough: the settings and the logo of a board may both be at `{board_id}`.
+    pub fn spells(&self, type_name: &str) -> bool {
+        if type_name == self.owner {
+            return self.is_own_parent() && self.is_id;
+        }
+        let fit = self.fit(self.name.stem(), type_name);
+        (fit.is_sibling || fit.is_collection)
+            && self.evidence_for(type_name) == Evidence::Operations
     }
 
     /// Whether it is the `parent` or `parent_folder` of a folder.
-    pub fn is_own_parent(&self) -> bool {
+    fn is_own_parent(&self) -> bool {
         let rest = self.name.stem().strip_prefix("parent");
         !self.is_required
             && self.name.key().is_none_or(|key| !id::is_name(key))

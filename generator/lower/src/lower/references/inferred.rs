@@ -88,7 +88,11 @@ impl<'a> Finder<'a> {
             (None, None) => argument.target(&self.spellings)?,
         };
         let referenced = &self.provider.resources[type_name];
-        let key = key_attribute(referenced, site.name(), attribute)?;
+        let mut key = key_attribute(referenced, site.name(), attribute)?;
+        if type_name == owner && key == site.address {
+            // A required `parent_id` holds the parent's id, and not the parent's `parent_id`.
+            key = referenced.key()?.as_str();
+        }
         let is_by_name = type_name != owner && evidence != Evidence::Schema;
         if is_by_name && is_quantity(site.name(), attribute, referenced, key) {
             return None;
@@ -103,7 +107,9 @@ impl<'a> Finder<'a> {
         {
             return None;
         }
-        let is_spelled = evidence > Evidence::Name || argument.is_own_parent() && argument.is_id();
+        // The evidence is weaker if several types are spelled alike.
+        let is_sole = evidence > Evidence::Name || type_name == owner;
+        let is_spelled = evidence == Evidence::Schema || is_sole && argument.spells(type_name);
         let is_clear = nearby.is_some() || is_spelled && self.is_plain(owner, site, target);
         Some(Reference {
             tentative: !is_clear || !self.can_supply(target, attribute),
