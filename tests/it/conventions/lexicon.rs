@@ -51,6 +51,7 @@ const SYNTAX: [(&str, &[(&str, &str)]); 4] = [
             ("infer/names/publishable.rs", "STEPS"),
             ("infer/names/standalone.rs", "STEPS"),
             ("lower/identity/path_example.rs", "USUAL"),
+            ("lower/overrides/canonical_form.rs", "TEXTS"),
         ],
     ),
 ];

@@ -187,3 +187,17 @@ fn a_wildcard_skips_the_types_that_its_expression_does_not_take() {
     assert_eq!(compared, ["engine", "name", "zone"]);
     assert!(provider.features().any(|feature| feature == "jq"));
 }
+
+#[test]
+fn only_a_new_expression_is_a_compatible_change() {
+    let document = document("patch", properties());
+    let [without, with] = ["{}", READERS].map(|entry| model(&document, &mapping(entry)).0);
+    for (old, new, is_breaking) in [(&without, &with, false), (&with, &without, true)] {
+        let changes = generator::evolve::diff(old, new);
+        let found: Vec<_> = changes
+            .iter()
+            .map(|change| (change.attribute.as_str(), change.breaking))
+            .collect();
+        assert_eq!(found, [("readers", is_breaking), ("writers", is_breaking)]);
+    }
+}

@@ -158,7 +158,8 @@ impl TestPlan {
 
     /// Like [`Self::decoded`], after a write of `config`. An expression may need that to recognize a value.
     pub fn decoded_after(&self, config: &Json, object: &Json) -> Json {
-        if self.resource.expressions().is_empty() && !self.resource.has_canonical_forms() {
+        if self.resource.expressions().is_empty() && !self.resource.attributes.has_canonical_forms()
+        {
             return self.decoded(object);
         }
         let reading = self

@@ -1,6 +1,6 @@
 //! The jq expressions of the mapping's `equal`: values with the same canonical form are equal.
 
-use super::{Attribute, AttributeMap, Provider, Resource};
+use super::{Attribute, AttributeMap, Provider};
 use std::collections::HashSet;
 
 impl Attribute {
@@ -20,17 +20,16 @@ impl Attribute {
 }
 
 impl AttributeMap {
+    /// Whether an attribute has an expression, at any depth.
+    pub fn has_canonical_forms(&self) -> bool {
+        has_any(self, &mut HashSet::new())
+    }
+
     /// The arguments that the resource's expression is about.
     pub fn jointly_compared(&self) -> impl Iterator<Item = &str> {
         self.iter()
             .filter(|(_, attribute)| attribute.joint_form().is_some())
             .map(|(name, _)| name.as_str())
-    }
-}
-
-impl Resource {
-    pub fn has_canonical_forms(&self) -> bool {
-        has_any(&self.attributes, &mut HashSet::new())
     }
 }
 

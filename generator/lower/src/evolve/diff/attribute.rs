@@ -27,7 +27,9 @@ pub(super) fn compare(
     usage: Usage,
     log: &mut ChangeLog,
 ) {
-    if equivalence::attributes(old, new) {
+    // The equivalence ignores expressions.
+    if equivalence::attributes(old, new) && !old.has_canonical_forms() && !new.has_canonical_forms()
+    {
         return;
     }
     if usage != Usage::Output {

@@ -3,6 +3,12 @@
 //!
 //! They are applied to finished attributes, which are copied on write, so an object that several resources share
 //! changes only where a rule matches.
+//!
+//! | Question | Modules |
+//! | --- | --- |
+//! | Which rules match an attribute, and which of their keys fit it? | `index`, `condition`, `fit` |
+//! | Which keys act before the attributes exist? | `structure`, `corrections`, `mentions`, `unshaped` |
+//! | Which act on finished types? | `arguments`, `references`, `twins` |
 
 mod arguments;
 mod condition;
