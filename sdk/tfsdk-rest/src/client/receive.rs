@@ -2,7 +2,7 @@
 
 use super::{SendError, Settings, transport};
 use crate::declaration::Method;
-use crate::failure::Failure;
+use crate::failure::{Failure, UNUSABLE_RESPONSE};
 use crate::value::secrets::{Secrets, Shown};
 use crate::wire::request::Request;
 use crate::wire::response::Response;
@@ -37,11 +37,14 @@ impl Response {
             if response.body.len() + chunk.len() > most {
                 let most = most >> 20;
                 if response.is_success() && request.method == Method::Get {
-                    return Err(SendError::permanent(Failure::new(format!(
-                        "{} returned more than {most} MiB, which exceeds the provider's limit. \
+                    return Err(SendError::permanent(
+                        Failure::new(format!(
+                            "{} returned more than {most} MiB, which exceeds the provider's limit. \
                          Narrow the request, or report this to the provider's maintainer.",
-                        request.describe(secrets),
-                    ))));
+                            request.describe(secrets),
+                        ))
+                        .introduced_by(UNUSABLE_RESPONSE),
+                    ));
                 }
                 let cause = format!("it exceeds the limit of {most} MiB");
                 return Ok(response.truncated(secrets.shown(&cause, 200)));

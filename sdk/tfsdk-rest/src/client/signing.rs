@@ -135,7 +135,8 @@ impl Client {
             "{} returned {} for an expired session, also after a new login{said}",
             request.describe(secrets),
             response.status_text()
-        ));
+        ))
+        .introduced_by("The API did not accept the session.");
         let advice =
             "Check that the credentials are correct, and have permission for this request.";
         Err(SendError::unsent(failure.advise(advice)))

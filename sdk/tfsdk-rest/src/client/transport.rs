@@ -6,7 +6,7 @@ use super::endpoint::Endpoint;
 use super::{SendError, Settings};
 use crate::client::crypto::crypto_provider;
 use crate::declaration::Method;
-use crate::failure::{Failure, RETRY};
+use crate::failure::{Failure, RETRY, UNUSABLE_RESPONSE};
 use crate::value::secrets::{Secrets, Shown};
 use crate::wire::request::Request;
 use rustls::ClientConfig;
@@ -161,6 +161,7 @@ pub(super) fn cut_off(
         request.describe(secrets),
         cause(error, secrets)
     ))
+    .introduced_by(UNUSABLE_RESPONSE)
     .or_advise(if request.repeatable {
         RETRY
     } else {

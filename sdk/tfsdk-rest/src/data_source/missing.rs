@@ -80,7 +80,7 @@ impl RestDataSource {
                 missing.call,
                 IGNORE_NOT_FOUND.name,
                 missing.endpoint
-            ))
+            )).introduced_by("The provider cannot tell whether the object exists.")
         })
     }
 }

@@ -5,7 +5,7 @@ use crate::declaration::{self, Attribute, Lookup, Operation, Presence};
 use crate::exchange::elements::{Elements, Found};
 use crate::exchange::lookup::Asker;
 use crate::exchange::{Exchange, Reply, check_types, further_reads};
-use crate::failure::{Failure, Warning};
+use crate::failure::{Failure, UNUSABLE_RESPONSE, Warning};
 use crate::hooks::{Known, Owner};
 use crate::schema::{self, Sets};
 use crate::value::{Weight, computed_object, decode_value, nothing, pointer, with_defaults};
@@ -64,7 +64,7 @@ impl RestDataSourceType {
 fn excluded_failure(call: &str) -> Failure {
     Failure::new(format!(
         "{call} returned an object that is deleted or of another type. Check the data source's arguments."
-    ))
+    )).introduced_by("The object was not found.")
     .missing(true)
 }
 
@@ -312,7 +312,8 @@ impl RestDataSource {
                  provider's maintainer.",
                 accepted.call,
                 other.noun()
-            ))),
+            ))
+            .introduced_by(UNUSABLE_RESPONSE)),
             // An association has nothing to return but its existence.
             None if !is_missing && declaration.attributes.iter().all(|one| !one.returned) => {
                 Ok(BTreeMap::new())
@@ -321,6 +322,7 @@ impl RestDataSource {
                 "{} returned no object. Check the data source's arguments.",
                 accepted.call
             ))
+            .introduced_by("The object was not found.")
             .missing(is_missing)),
         }
     }

@@ -8,7 +8,7 @@ mod tests;
 use crate::client::{Client, parameters};
 use crate::declaration::{self, Operation};
 use crate::exchange::{Accepted, Exchange, Reply, check_types};
-use crate::failure::{Failure, Warning};
+use crate::failure::{Failure, UNUSABLE_RESPONSE, Warning};
 use crate::hooks::Checked;
 use crate::private_state::Record;
 use crate::schema;
@@ -271,6 +271,7 @@ fn empty(accepted: &Accepted) -> Failure {
         "{} returned no object. Report this to the provider's maintainer.",
         accepted.call
     ))
+    .introduced_by(UNUSABLE_RESPONSE)
 }
 
 /// The configured values, and the returned ones for the rest.

@@ -2,7 +2,7 @@
 
 use super::Exchange;
 use crate::declaration::{Attribute, Operation};
-use crate::failure::{Failure, Stop};
+use crate::failure::{Failure, RISKY_WRITE, Stop};
 use crate::hooks::{Cause, Evidence, Loss};
 use crate::value::{places, pointer};
 use crate::wire::request::{Decision, Effect, Payload, element_body, is_json_patch};
@@ -95,7 +95,8 @@ impl Exchange<'_> {
             ),
         };
         let (method, path) = (operation.method.http(), operation.path);
-        let mut failure = Failure::new(format!("{method} {path} was not sent, because {reason}."));
+        let mut failure = Failure::new(format!("{method} {path} was not sent, because {reason}."))
+            .introduced_by(RISKY_WRITE);
         if !self.ledger().has_written() {
             failure = failure.and("Nothing was changed.");
         }

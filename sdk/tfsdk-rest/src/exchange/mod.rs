@@ -59,7 +59,7 @@ pub(crate) use shared::Shared;
 
 use crate::client::Client;
 use crate::declaration::{Attribute, Binding, Kind, Method, Operation, Resource};
-use crate::failure::Failure;
+use crate::failure::{Failure, UNUSABLE_RESPONSE};
 use crate::hooks::{Draft, ErrorChecks, Transforms};
 use crate::private_state::Private;
 use crate::value::secrets::{Configured, Learned, Secrets, Shown, is_sensitive, may_be_secret};
@@ -184,6 +184,7 @@ impl<'a> Exchange<'a> {
             accepted.call,
             accepted.response.status_text()
         ))
+        .introduced_by(UNUSABLE_RESPONSE)
         .or_advise(
             "Check the provider's `endpoint` and credentials. If they are correct, contact the \
              API's operator.",

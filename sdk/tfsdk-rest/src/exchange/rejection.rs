@@ -16,7 +16,8 @@ impl Exchange<'_> {
             "{} returned {} with an error{message}.",
             accepted.call,
             accepted.response.status_text()
-        ));
+        ))
+        .introduced_by("The API reported an error.");
         self.with_facts_of(&accepted.response, failure)
             .or_advise("Resolve the cause that the API reports, then apply again.")
     }

@@ -81,7 +81,8 @@ impl<'a> Exchange<'a> {
             "{} returned {} with an error{message}.",
             self.describe(request),
             response.status_text()
-        ));
+        ))
+        .introduced_by("The API reported an error.");
         let failure = self.with_facts_of(response, failure);
         Some(failure.or_advise("Resolve the cause that the API reports, then apply again."))
     }

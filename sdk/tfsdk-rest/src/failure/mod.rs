@@ -33,6 +33,12 @@ pub(crate) const RETRY: &str =
 /// Advice after an interrupt.
 pub(crate) const RUN_AGAIN: &str = "Run `terraform plan` to see what remains, then apply again.";
 
+/// Introduces a failure about the form of a response.
+pub(crate) const UNUSABLE_RESPONSE: &str = "The API's response cannot be used.";
+
+/// Introduces a write that the provider declines to send.
+pub(crate) const RISKY_WRITE: &str = "The provider stopped before a risky write.";
+
 /// Starts the last paragraph of a message, which a user passes on instead of acting on it.
 pub(crate) const FOR_MAINTAINER: &str = "For the provider's maintainer:";
 

@@ -3,7 +3,7 @@
 
 use super::Elements;
 use crate::exchange::Accepted;
-use crate::failure::Failure;
+use crate::failure::{Failure, UNUSABLE_RESPONSE};
 use crate::value::{entries, pointer};
 use crate::wire::response::{
     Page, is_notice, is_only_error, omits_collection, parent_omits_collection, parse_quietly,
@@ -24,7 +24,8 @@ impl Elements<'_> {
                 "{} returned an empty response instead of a list. If this persists, report it to \
                  the provider's maintainer.",
                 accepted.call
-            )));
+            ))
+            .introduced_by(UNUSABLE_RESPONSE));
         };
         let items = self.take_items(&mut envelope, accepted)?;
         self.exchange
@@ -82,7 +83,8 @@ impl Elements<'_> {
                  maintainer.",
                 accepted.call,
                 found.unwrap_or(json).noun()
-            )));
+            ))
+            .introduced_by(UNUSABLE_RESPONSE));
         }
         if self.omits_list(json) {
             return Ok(Vec::new());

@@ -59,7 +59,7 @@ pub(crate) async fn rule_out(
         "{} did not find the object, but the login may have failed: the API responds in the same way without the \
          session. The object stays in the state.",
         exchange.describe(&item)
-    ))
+    )).introduced_by("The provider cannot tell whether the object exists.")
     .advise("Check the provider's credentials. If they are correct and the object was deleted, run `terraform state rm`."))
 }
 

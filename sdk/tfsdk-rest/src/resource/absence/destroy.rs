@@ -106,6 +106,7 @@ pub(crate) async fn check_reported_error(
         accepted.call,
         response.status_text()
     ))
+    .introduced_by("The API refused the deletion.")
     .in_use(exchange.says_in_use(response)))
 }
 

@@ -177,7 +177,8 @@ impl Unfound<'_> {
             "{} returned {}, but the API's list has the object.",
             missing.call,
             missing.returned()
-        ));
+        ))
+        .introduced_by("The provider cannot tell whether the object exists.");
         if import::is_first_read(self.resource) {
             return Err(failure.advise("Nothing was imported. Try again later."));
         }

@@ -85,7 +85,8 @@ pub(super) async fn reach_api(
             "{call} returned {returned}, so nothing was imported. {advice} If the ID is \
              correct, check the provider's `{}`.",
             missing.endpoint
-        )));
+        ))
+        .introduced_by("The object was not found."));
     }
     let change = if endpoint::has_changed(resource) {
         ", which has changed since the object was last read,"
@@ -98,7 +99,8 @@ pub(super) async fn reach_api(
          any proxy in front of the API. If the object is really gone, remove it with \
          `terraform state rm`.",
         missing.endpoint,
-    )))
+    ))
+    .introduced_by("The provider cannot tell whether the object exists."))
 }
 
 /// Fails, or warns without the safeguard `absence`, if only a web page says that an object below a parent is gone. A

@@ -91,7 +91,8 @@ fn planned_element(
          to the provider's maintainer.",
         creation.accepted.call,
         elements.len(),
-    )))
+    ))
+    .introduced_by("The provider cannot identify the new object."))
 }
 
 /// Whether no value of a returned object contradicts the plan.

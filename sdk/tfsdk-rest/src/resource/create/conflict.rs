@@ -327,5 +327,6 @@ pub(super) fn refuse_namesake(creation: &Creation<'_>, state: &Value) -> Result<
         creation.accepted.call,
         creation.shown_ids(state)
     ))
+    .introduced_by("The object already existed.")
     .suggest(declaration.type_name, Some(Observation::ReturnedNamesake)))
 }

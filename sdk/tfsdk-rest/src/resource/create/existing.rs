@@ -44,7 +44,8 @@ pub(super) async fn refuse_existing(
         "{} returned an object{} {evidence}.",
         creation.accepted.call,
         creation.shown_ids(state)
-    ));
+    ))
+    .introduced_by("The object may not be new.");
     Err(unsaved(creation, state, failure, response))
 }
 

@@ -73,6 +73,7 @@ pub(super) fn search_failed(creation: &Creation<'_>, why: &Failure) -> Failure {
         creation.accepted.call,
         creation.accepted.response.status_text()
     ))
+    .introduced_by("The provider cannot identify the new object.")
 }
 
 /// The read by the id in `state` finds nothing.
@@ -92,7 +93,8 @@ pub(super) fn not_found(creation: &Creation<'_>, state: &Value) -> Failure {
         creation.accepted.call,
         creation.shown_ids(state),
         label(creation)
-    ));
+    ))
+    .introduced_by("The new object was not found.");
     with_id_advice(creation, failure, observation)
 }
 
@@ -113,7 +115,8 @@ pub(super) fn wrong_object(creation: &Creation<'_>, state: &Value) -> Failure {
         creation.accepted.call,
         creation.shown_ids(state),
         label(creation)
-    ));
+    ))
+    .introduced_by("The provider cannot identify the new object.");
     with_id_advice(creation, failure, observations::suggest_id_source(creation))
 }
 

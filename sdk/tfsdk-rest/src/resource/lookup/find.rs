@@ -215,7 +215,8 @@ impl Search<'_> {
              Rename or delete the duplicates in the API.",
             describe_criteria(self.exchange, &self.criteria),
             named.join("; ")
-        ));
+        ))
+        .introduced_by("Several objects match.");
         failure.is_ambiguous = true;
         failure
     }

@@ -12,7 +12,7 @@
 use super::{Lookup, is_no_object};
 use crate::declaration::{Method, Operation, Resource, SoftDelete};
 use crate::exchange::{Accepted, Exchange, Reply, further_reads};
-use crate::failure::Failure;
+use crate::failure::{Failure, UNUSABLE_RESPONSE};
 use crate::resource::lookup;
 use crate::value::{nothing, projection};
 use crate::wire::response::{self, Decoded, is_error_body};
@@ -118,7 +118,8 @@ fn interpret_success(
                 "{} returned an empty response instead of the object. If this persists, report \
                  it to the provider's maintainer.",
                 accepted.call
-            ));
+            ))
+            .introduced_by(UNUSABLE_RESPONSE);
             Err(exchange.without_object(read, &accepted.response, failure))
         }
         Err(_) if has_null_for_object(declaration, read, accepted) => Ok(Lookup::NotFound(None)),

@@ -32,7 +32,7 @@ impl Switching<'_> {
 
     pub(super) fn without_effect(&self, call: &str, address: &str) -> Failure {
         let actual = self.describe(address, &self.current[address]);
-        Failure::new(format!("{call} was accepted, but {actual} afterwards."))
+        Failure::new(format!("{call} was accepted, but {actual} afterwards.")).introduced_by("The API did not apply the change.")
             .advise("Check the object in the API, then plan and apply again.")
             .for_maintainer(
                 "check this request's `sets` in the mapping. If its effect takes longer, state a `wait`, or raise \

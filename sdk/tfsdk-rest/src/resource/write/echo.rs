@@ -12,7 +12,7 @@ use super::element::{self, Intent};
 use super::{Write, current};
 use crate::declaration::{Body, Operation};
 use crate::exchange::{Accepted, Reply, further_reads};
-use crate::failure::Failure;
+use crate::failure::{Failure, UNUSABLE_RESPONSE};
 use crate::resource::concurrency::etag::explain_version_conflict;
 use crate::resource::concurrency::shared_object;
 use crate::resource::members::in_parent;
@@ -163,7 +163,8 @@ fn object_in_response(
             "{} returned no object, and the provider needs the current object to build the \
              update. Nothing was changed. Report this to the provider's maintainer.",
             accepted.call
-        ))),
+        ))
+        .introduced_by(UNUSABLE_RESPONSE)),
     }
 }
 

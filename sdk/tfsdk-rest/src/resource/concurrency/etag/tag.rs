@@ -9,7 +9,7 @@
 
 use super::drift;
 use crate::exchange::{Exchange, Reply, etag};
-use crate::failure::{Failure, Observation};
+use crate::failure::{Failure, Observation, UNUSABLE_RESPONSE};
 use crate::resource::RestResource;
 use crate::resource::write::Write;
 use crate::wire::request::Content;
@@ -110,6 +110,7 @@ async fn fetch_missing_tag(write: Write<'_>) -> Result<(), Failure> {
          was changed. Check whether a proxy removes the header. If not, report this to \
          the provider's maintainer.",
         accepted.call
-    ));
+    ))
+    .introduced_by(UNUSABLE_RESPONSE);
     Err(failure.suggest(declaration.type_name, Some(Observation::NoEtag)))
 }

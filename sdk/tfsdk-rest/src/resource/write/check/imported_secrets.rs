@@ -8,7 +8,7 @@
 
 use crate::convergence::unconfigured_secrets;
 use crate::declaration::Attribute;
-use crate::failure::{Failure, Stop};
+use crate::failure::{Failure, RISKY_WRITE, Stop};
 use crate::resource::RestResource;
 use crate::resource::identity::object_key::object_key;
 use crate::wire::request::Content;
@@ -45,7 +45,7 @@ pub(crate) fn check_imported_secrets(
          configuration does not. Nothing was changed.",
         update.method.http(),
         update.path
-    ));
+    )).introduced_by(RISKY_WRITE);
     Err(failure
         .or_advise("To keep the secret, configure it or add it to `ignore_changes`. To erase it, configure an empty value.")
         .stopping(Stop::Secret))

@@ -33,7 +33,7 @@ pub(crate) use uncarried::{
 use super::{FollowUp, Write, follow_ups, in_body};
 use crate::convergence::expect_new_secrets;
 use crate::declaration::{Method, Operation, Plan, Presence, Resource, When};
-use crate::failure::Failure;
+use crate::failure::{Failure, RISKY_WRITE};
 use crate::resource::plan::write_only_versions;
 use crate::resource::update::{decide, unconfirmed};
 use crate::resource::{RestResource, switches};
@@ -87,7 +87,8 @@ fn force_update(declaration: &Resource, plan: &mut Value) {
 /// The error for a `write` that the provider has stopped for this `reason`.
 pub(crate) fn unsent(write: Write<'_>, reason: &str) -> Failure {
     let (method, path) = (write.operation.method.http(), write.operation.path);
-    let failure = Failure::new(format!("{method} {path} was not sent, because {reason}."));
+    let failure = Failure::new(format!("{method} {path} was not sent, because {reason}."))
+        .introduced_by(RISKY_WRITE);
     match write.exchange.ledger().has_written() {
         true => failure,
         false => failure.and("Nothing was changed."),

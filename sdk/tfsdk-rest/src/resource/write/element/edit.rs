@@ -114,7 +114,8 @@ pub(super) fn apply(
         }
     };
     if outcome == Outcome::Missing {
-        let failure = Failure::new(format!("{call} returned no element with {key}."));
+        let failure = Failure::new(format!("{call} returned no element with {key}."))
+            .introduced_by("The object was not found.");
         return Ok(Edited::ElementMissing(
             failure.or_advise("Plan and apply again to recreate it."),
         ));
@@ -158,7 +159,8 @@ impl Editor<'_> {
                      cannot identify the one to change. Nothing was changed. Remove the \
                      duplicates in the API.",
                     self.parent.read.call, self.key
-                )));
+                ))
+                .introduced_by("Several objects match."));
             }
         }
         Ok(Outcome::Done)

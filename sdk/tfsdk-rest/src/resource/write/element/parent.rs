@@ -9,7 +9,7 @@
 
 use crate::declaration::{Element, Kind, Operation, dynamic};
 use crate::exchange::{Accepted, Exchange, Reply};
-use crate::failure::Failure;
+use crate::failure::{Failure, UNUSABLE_RESPONSE};
 use crate::resource::concurrency::shared_object;
 use crate::resource::lookup::find;
 use crate::resource::preserve::{masks, read_first};
@@ -207,7 +207,8 @@ impl Collection {
                 "{} returned no parent object to update. Nothing was changed. Report this to \
                  the provider's maintainer.",
                 accepted.call
-            ))),
+            ))
+            .introduced_by(UNUSABLE_RESPONSE)),
         }
     }
 
