@@ -10,7 +10,7 @@ use super::link::{Parent, Referrer};
 use crate::lexicon::cascades::Taken;
 use crate::lexicon::{last_word, split};
 use crate::lower::reference::operation_index::Calls;
-use crate::model::{Argument, Cascade, Presence, Resource};
+use crate::model::{Argument, Cascade, Presence, Resource, Sent};
 use crate::naming;
 use crate::openapi::{Api, Location, Shape};
 
@@ -108,12 +108,13 @@ fn is_required(child: &Referrer<'_>) -> bool {
             .all(|attribute| attribute.presence == Presence::Required)
 }
 
-/// Whether the parent's own arguments create such children, as `members` or a list in its body do. Terraform then manages
-/// them, but does not destroy them first.
+/// Whether the parent's updates create such children, as `members` or a list in its body do. Terraform then manages them,
+/// but does not destroy them first. The runtime itself recognises those that only the create has made.
 fn is_managed_by_parent(parent: &Resource, child: &Referrer<'_>) -> bool {
     let collection = naming::plural(&last_word(child.type_name));
-    let has_argument =
-        (parent.attributes.get(&collection)).is_some_and(|list| list.presence.is_argument());
+    let has_argument = (parent.attributes.get(&collection)).is_some_and(|list| {
+        list.presence.is_argument() && !list.replaces && list.sent != Sent::OnCreate
+    });
     let create = &child.resource.operations.create;
     let mut requests = parent.operations.then.iter();
     has_argument

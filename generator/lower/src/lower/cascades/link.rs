@@ -19,6 +19,14 @@ pub struct Referrer<'a> {
 }
 
 impl Referrer<'_> {
+    /// Whether users set it, and it surely refers to one such parent.
+    pub fn is_plain_argument(&self) -> bool {
+        let attribute = self.resource.attributes.find(self.address);
+        attribute.is_some_and(|attribute| attribute.presence.is_argument())
+            && self.is_single()
+            && !self.reference.tentative
+    }
+
     /// Whether it holds one key. An object with a list of keys has other parents too.
     pub fn is_single(&self) -> bool {
         let attribute = self.resource.attributes.find(self.address);

@@ -83,14 +83,28 @@ fn cascades_of_line(
                 help: "remove one of them".to_owned(),
             });
         }
-        for (attribute, parent_attribute) in links(parent, child_type, argument)? {
-            let cascade = parent.link(child_type, attribute, parent_attribute);
-            cascades.push(
-                cascade.map_err(|obstacle| explain(parent, child_type, attribute, obstacle))?,
-            );
-        }
+        cascades.extend(cascades_to_type(parent, child_type, argument)?);
     }
     Ok(cascades)
+}
+
+/// One link that works is enough: a list below the parent's path cannot be read for any other.
+fn cascades_to_type(
+    parent: Parent<'_>,
+    child_type: &str,
+    argument: Option<&str>,
+) -> Result<Vec<Cascade>, Fault> {
+    let (mut cascades, mut faults) = (Vec::new(), Vec::new());
+    for (attribute, parent_attribute) in links(parent, child_type, argument)? {
+        match parent.link(child_type, attribute, parent_attribute) {
+            Ok(cascade) => cascades.push(cascade),
+            Err(obstacle) => faults.push(explain(parent, child_type, attribute, obstacle)),
+        }
+    }
+    match faults.pop() {
+        Some(fault) if cascades.is_empty() => Err(fault),
+        _ => Ok(cascades),
+    }
 }
 
 /// The resource with this name, with or without the provider's prefix, or those that are split from its entry.
@@ -154,11 +168,8 @@ fn links<'a>(
     let mut referrers: Vec<&Referrer<'a>> = of_type
         .filter(|child| argument.is_none_or(|name| name == child.address))
         .collect();
-    if referrers
-        .iter()
-        .any(|child| child.is_single() && !child.reference.tentative)
-    {
-        referrers.retain(|child| child.is_single() && !child.reference.tentative);
+    if referrers.iter().any(|child| child.is_plain_argument()) {
+        referrers.retain(|child| child.is_plain_argument());
     }
     let mut links: Vec<_> = referrers
         .iter()
