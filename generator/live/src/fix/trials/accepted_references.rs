@@ -8,6 +8,7 @@ use crate::body;
 use crate::fix::derive::Fix;
 use crate::outcome::Step;
 use crate::plan::TestPlan;
+use tfsdk_conventions::id;
 
 impl ResourceTest<'_, '_> {
     /// They change no request, so they get no trial.
@@ -46,7 +47,7 @@ impl ResourceTest<'_, '_> {
             && !steps.iter().any(|step| outcome.has_failed(*step, path))
     }
 
-    /// `None` if the page has a target already, or the mapping says that there is none.
+    /// `None` if the page has a target already, if the mapping denies one, or if the value proves none.
     fn reference_line(&self, test_plan: &TestPlan, path: &str) -> Option<Fix> {
         let (model, used) = (&self.best.analysis.model, test_plan.references.get(path)?);
         let address = used.address(path);
@@ -56,11 +57,16 @@ impl ResourceTest<'_, '_> {
                 .resources
                 .get(self.type_name)?
                 .denies_reference(&address);
-        // A form of the overrides is no resource, and a path parameter may come from any object that has it too.
-        let is_plain = model.resources.contains_key(&used.type_name)
-            && !used.is_placeholder
-            && !used.is_parent;
-        if is_decided || !is_plain {
+        // A path parameter may come from any object that has it too.
+        if is_decided || used.is_placeholder || used.is_parent {
+            return None;
+        }
+        // A server that takes a quota's `limit` for the `limit` of a pool has only taken a number.
+        let target = model.resources.get(&used.type_name)?;
+        let is_key = target.import.contains(&used.attribute)
+            || id::OPAQUE.contains(&used.attribute.as_str())
+            || id::is_name(&used.attribute);
+        if !is_key {
             return None;
         }
         let (name, key) = (model.without_prefix(&used.type_name), &used.attribute);

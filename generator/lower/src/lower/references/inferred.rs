@@ -126,6 +126,7 @@ impl<'a> Finder<'a> {
             && !may_be_count(site)
             && !self.nearby.is_key(owner, site)
             && !self.nearby.is_contradicted(site, &name, type_name)
+            && !self.nearby.has_nearer(owner, name.stem(), type_name)
     }
 
     /// Whether a configuration can set `argument` to that attribute of the target.

@@ -111,13 +111,7 @@ impl<'a> Nearby<'a> {
         }
         let all = self.by_noun.get(&naming::fold(noun))?.iter().copied();
         let all = all.filter(|name| name.rsplit('_').next() == noun.rsplit('_').next());
-        let own = (self
-            .provider
-            .resources
-            .get(owner)
-            .map(|one| &one.operations.create))
-        .or_else(|| Some(&self.provider.data_sources.get(owner)?.read));
-        let own = own.map(shape).unwrap_or_default();
+        let own = self.path_of(owner);
         let is_own_noun = owner.ends_with(&format!("_{noun}"));
         let rank = |candidate: &'a str| {
             let resource = &self.provider.resources[candidate];
@@ -147,24 +141,39 @@ impl<'a> Nearby<'a> {
                 .filter_map(|name| Some((rank(name)?, name))),
         );
         ranked.sort();
-        let ((depth, _), best) = match ranked[..] {
+        let (_, best) = match ranked[..] {
             [.., second, best] if best.0 == second.0 => return None,
             _ => *ranked.last()?,
         };
-        // Beside `policy_groups`, `group_id` need not mean the `groups` further up.
-        let is_nearer = |(name, one): (&String, &Resource)| {
-            let path = || shape(&one.operations.create);
-            let is_beside = |path: Vec<&str>| {
-                path.split_last()
-                    .is_some_and(|(_, area)| Some(area.len()) > depth && own.starts_with(area))
-            };
-            name.ends_with(noun)
-                && name != best
-                && name != owner
-                && !own.starts_with(&path())
-                && is_beside(path())
+        (!self.has_nearer(owner, noun, best)).then_some(best)
+    }
+
+    /// Beside `policy_groups`, `group_id` need not mean the `groups` further up.
+    pub fn has_nearer(&self, owner: &str, noun: &str, target: &str) -> bool {
+        let (own, target_path) = (self.path_of(owner), self.path_of(target));
+        let depth =
+            collection(&target_path, noun).filter(|at| own.starts_with(&target_path[..*at]));
+        let is_nearer = |resource: &Resource| {
+            let path = shape(&resource.operations.create);
+            let is_beside = path
+                .split_last()
+                .is_some_and(|(_, area)| Some(area.len()) > depth && own.starts_with(area));
+            is_beside && !own.starts_with(&path)
         };
-        (!self.provider.resources.iter().any(is_nearer)).then_some(best)
+        self.provider.resources.iter().any(|(name, resource)| {
+            name.ends_with(noun) && name != target && name != owner && is_nearer(resource)
+        })
+    }
+
+    /// The shape of a resource's create, or of a data source's read; empty for another type.
+    fn path_of(&self, type_name: &str) -> Vec<&'a str> {
+        let provider = self.provider;
+        let create = provider
+            .resources
+            .get(type_name)
+            .map(|resource| &resource.operations.create);
+        let read = || Some(&provider.data_sources.get(type_name)?.read);
+        create.or_else(read).map(shape).unwrap_or_default()
     }
 }
 
