@@ -19,7 +19,7 @@ const LIMITS: &[(&str, u64)] = &[
     ("relay", 141),
     ("pump", 0),
     ("objects", 46),
-    ("objects as map", 46),
+    ("objects as map", 43),
     ("inferred", 0),
     ("sequences", 0),
 ];
