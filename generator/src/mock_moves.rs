@@ -110,7 +110,8 @@ fn of_waits(resource: &Resource) -> Vec<Value> {
     let waits = resource.waiting.waits.iter();
     let moves = waits.filter_map(|wait| match &wait.sign {
         Sign::Attribute(address) if !wait.after.contains(&LifeStep::Delete) => {
-            Some(json!({"read": read_at(&resource.attributes, address)?, "done": wait.done}))
+            let done = resource.attributes.api_values(address, &wait.done);
+            Some(json!({"read": read_at(&resource.attributes, address)?, "done": done}))
         }
         _ => None,
     });

@@ -304,7 +304,7 @@ pub fn state(resource: &Resource, wait: &Wait) -> Option<State> {
     };
     (!wait.done.is_empty() && absence(resource, wait).is_none()).then(|| State {
         at: places::at(&resource.attributes, address, places::read),
-        values: wait.done.clone(),
+        values: resource.attributes.api_values(address, &wait.done),
     })
 }
 

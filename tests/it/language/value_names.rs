@@ -249,6 +249,36 @@ fn each_change_of_the_line_has_a_state_upgrade() {
 }
 
 #[test]
+fn a_default_that_gets_its_name_has_not_changed() {
+    let document = with_speed(json!({"type": "integer", "enum": [1, 2], "default": 2}));
+    let released = regenerated(None, &document, NO_LINES);
+    let named = regenerated(Some(&released), &document, &mapping(7, NAMES));
+    let changes = format!("{:?}", generator::evolve::diff(&released, &named));
+    assert!(
+        changes.contains("changed its type") && !changes.contains("default"),
+        "{changes}"
+    );
+}
+
+#[test]
+fn a_set_of_members_has_the_names_of_its_elements() {
+    let modes =
+        json!({"type": "array", "readOnly": true, "items": named(&[1, 2], &["Eco", "Night"])});
+    let mut document = widgets("put", json!({"modes": modes}));
+    let parameter =
+        |name| json!({"name": name, "in": "path", "required": true, "schema": {"type": "string"}});
+    let edit = json!({"responses": {"204": {"description": ""}}});
+    document["paths"]["/widgets/{id}/modes/{mode}"] =
+        json!({"parameters": [parameter("id"), parameter("mode")], "put": edit, "delete": edit});
+    let entry = "members: {modes: {add: 'PUT /widgets/{id}/modes/{mode}', remove: 'DELETE /widgets/{id}/modes/{mode}'}}";
+    let model = regenerated(None, &document, &mapping(7, entry));
+    assert_eq!(
+        allowed(&model.resources["acme_widget"].attributes["modes"]),
+        "eco night"
+    );
+}
+
+#[test]
 fn a_table_for_each_direction_has_a_validator() {
     let entry = "attributes: {speed: {type: string, to: {as: {slow: 1}}, from: {as: {slow: 1}}}}";
     let model = regenerated(None, &with_speed(numbers()), &mapping(7, entry));

@@ -3,7 +3,7 @@
 //! The model stores them as the attribute's table of values (`WireForm::Values`). A value without a name is written as
 //! its own text, such as `"9"`.
 
-use super::{Attribute, Kind, WireForm};
+use super::{Attribute, AttributeMap, Kind, WireForm};
 use serde_json::Value;
 use std::collections::BTreeMap;
 
@@ -106,5 +106,15 @@ impl Attribute {
             *kind.innermost_mut() = Kind::Integer;
         }
         kind
+    }
+}
+
+impl AttributeMap {
+    /// The texts of the API's values for these `values` of the attribute at `address`.
+    pub fn api_values(&self, address: &str, values: &[String]) -> Vec<String> {
+        let names = self.find(address).and_then(Attribute::value_names);
+        let names = names.unwrap_or_default();
+        let in_api = |value: &String| names.value_of(value).to_owned();
+        values.iter().map(in_api).collect()
     }
 }

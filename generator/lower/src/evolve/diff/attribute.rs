@@ -5,7 +5,8 @@ use super::{ChangeLog, Rule, code, request, validation};
 use crate::compare::equivalence;
 use crate::diagnostic::nearest;
 use crate::evolve::{pairs, type_name};
-use crate::model::{Attribute, AttributeMap, Literal, Presence};
+use crate::model::{Attribute, AttributeMap, Kind, Literal, Presence, Reset};
+use std::borrow::Cow;
 use tfsdk_conventions::suggestion::Suggestion;
 
 /// How users use the attributes that are being compared.
@@ -122,6 +123,7 @@ fn kept(
     log: &mut ChangeLog,
 ) {
     value(old, new, path, log);
+    let old = &*with_defaults_named_as(old, new);
     if usage != Usage::Output {
         presence(old.presence, new.presence, path, log);
     }
@@ -148,6 +150,30 @@ fn kept(
         compare(old, new, &format!("{path}."), usage, log);
         (log.in_secret, log.in_replacing) = outer;
     }
+}
+
+/// `old` with its defaults in the names of `new`, since `2` and `"fast"` are one default.
+fn with_defaults_named_as<'a>(old: &'a Attribute, new: &Attribute) -> Cow<'a, Attribute> {
+    let (before, after) = (old.value_names(), new.value_names());
+    if before == after {
+        return Cow::Borrowed(old);
+    }
+    let (before, after) = (before.unwrap_or_default(), after.unwrap_or_default());
+    let mut renamed = old.clone();
+    let reset = match &mut renamed.reset {
+        Some(Reset::To(value)) => Some(&mut **value),
+        _ => None,
+    };
+    for default in reset.into_iter().chain(&mut renamed.default) {
+        if let Literal::String(text) | Literal::Number(text) = &*default {
+            let text = after.name_of(before.value_of(text)).to_owned();
+            *default = match new.kind {
+                Kind::Integer | Kind::Number => Literal::Number(text),
+                _ => Literal::String(text),
+            };
+        }
+    }
+    Cow::Owned(renamed)
 }
 
 fn shown_defaults(old: &Attribute, new: &Attribute, log: &ChangeLog) -> [Option<String>; 2] {

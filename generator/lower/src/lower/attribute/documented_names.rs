@@ -36,6 +36,10 @@ pub fn record<'a>(
     }
     let scalars = schemas.map(|schema| validators::scalar(api, schema, &attribute.kind).0);
     let enums: Vec<_> = scalars.filter(|schema| !schema.values.is_empty()).collect();
+    let is_open = |schema: &Rc<Schema>| schema.extensions.contains_key("x-extensible-enum");
+    if enums.iter().any(is_open) {
+        return;
+    }
     let Some(numbers) = numbers(&enums) else {
         return;
     };

@@ -16,6 +16,7 @@ use super::then::{FollowUps, by_name};
 use crate::diagnostic::{Code, Diagnostic, Sink};
 use crate::infer::{self, json_pointer};
 use crate::lexicon::envelopes;
+use crate::lower::attribute::documented_names;
 use crate::lower::body::list_response;
 use crate::lower::operation::further_reads::{self, Part, Place, refuse};
 use crate::lower::operation::request;
@@ -77,7 +78,9 @@ impl<'a> FollowUps<'a> {
         let listing = self.listing(name, entry, sink)?;
         let (key, kind) = key(context.api, &listing.element, entry, sink)?;
         let wire = json_pointer::of(&[&listing.property]) + "/*" + &key;
-        let attribute = attribute(attributes.get(name), wire, kind, mapped());
+        let mut attribute = attribute(attributes.get(name), wire, kind, mapped());
+        let element = context.api.schema(&listing.element);
+        documented_names::record(context.api, [&element].into_iter(), name, &mut attribute);
         attributes.insert(name.to_owned(), attribute);
         let mut requests = Vec::new();
         for (edit, entry) in [("added", &entry.add), ("removed", &entry.remove)] {
@@ -103,20 +106,27 @@ impl<'a> FollowUps<'a> {
         let (Kind::List(element) | Kind::Set(element)) = &known.kind else {
             return None;
         };
-        let wire = json_pointer::of(&[&self.listing_in_object(name)?.property]) + "/*";
+        let listing = self.listing_in_object(name)?;
+        let wire = json_pointer::of(&[&listing.property]) + "/*";
         let because = format!(
             "`{}` adds an element, and `{}` removes one",
             add.call(),
             remove.call()
         );
-        let set = attribute(
+        let mut set = attribute(
             Some(known),
             wire,
             (**element).clone(),
             infer::reason("update.members", because),
         );
-        // If the operations need more than one element's value, the list stays as it is.
         let api = self.subject.context.api;
+        documented_names::record(
+            api,
+            [&api.schema(&listing.element)].into_iter(),
+            name,
+            &mut set,
+        );
+        // If the operations need more than one element's value, the list stays as it is.
         body_for(api, add, name).filter(|_| takes_element(api, add, name))?;
         let edits = [("added", add), ("removed", remove)].map(|(edit, operation)| {
             let own = OperationMapping::at(&operation.position);

@@ -16,7 +16,7 @@ use crate::mapping::keys::{AttributeKey, BlockKey, SettingsKey};
 use crate::model::data::MappedEntry;
 use crate::model::{
     Attribute, AttributeMap, Attributes, Change, DataSource, Fact, Lookup, NameTable, Operation,
-    Provider, Reason, Resource,
+    Provider, Reason, Resource, Validator,
 };
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -288,6 +288,12 @@ fn adopt(attribute: &mut Attribute, inferred: Option<NameTable>, locked: Option<
     };
     if attribute.value_names().as_ref() != Some(&names) {
         rename(attribute, &names);
+    }
+    // A filter or a set of `members` has no validator from the document.
+    let is_unchecked = attribute.presence.is_argument() && allowed(attribute).is_none();
+    if is_unchecked && !attribute.has_mapped(SettingsKey::Validate) {
+        let all = names.rows().iter().map(|(name, _)| name.clone());
+        attribute.validators.push(Validator::OneOf(all.collect()));
     }
     if !attribute.is(Fact::NamedValues) {
         let because = "users write names for its numbers";
