@@ -46,6 +46,17 @@ fn a_locked_member_keeps_its_default_in_the_state() {
 }
 
 #[test]
+fn a_create_only_member_keeps_its_default_in_the_state() {
+    for line in ["steps: {replace: true}", "steps.logged: {replace: true}"] {
+        let model = regenerated(None, &widgets(&["logged"]), &mapping(line));
+        assert!(
+            !attribute(&model, "steps.logged").handling.starts_null,
+            "{line}"
+        );
+    }
+}
+
+#[test]
 fn a_regeneration_follows_the_arguments_of_an_output() {
     let document = widgets(&[]);
     let mut lock = regenerated(None, &document, "version: 7");

@@ -80,7 +80,7 @@ impl ResourceTest<'_, '_> {
         let mut lines = Vec::new();
         for (name, sources) in derive::dependent_outputs(&test_plan, updates) {
             let evidence = format!(
-                "it changed in updates of `{}`, and stayed in those of all other arguments",
+                "it changed only in updates with `{}`, and stayed in one of each other argument",
                 sources.join("` or `")
             );
             let fix = changes_with_line(&name, &sources, &evidence);

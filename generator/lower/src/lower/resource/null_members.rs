@@ -26,7 +26,7 @@ pub fn decide(resource: &mut Resource, locked: Option<&AttributeMap>) {
         prefix: String::new(),
         locked,
         is_in_element: false,
-        is_shared: false,
+        is_exempt: false,
     };
     root.find_changes(&resource.attributes, &shared, &mut changes);
     // Only these are touched, because changing a shared nested object copies it.
@@ -42,7 +42,8 @@ struct Object<'a> {
     prefix: String,
     locked: Option<&'a AttributeMap>,
     is_in_element: bool,
-    is_shared: bool,
+    /// Inside a shared collection, or one whose change may replace the resource.
+    is_exempt: bool,
 }
 
 impl Object<'_> {
@@ -59,7 +60,7 @@ impl Object<'_> {
             }
             let locked = self.locked_member(name, member);
             let starts_null = self.is_in_element
-                && !self.is_shared
+                && !self.is_exempt
                 && has_nothing_to_show(member)
                 && locked.is_none_or(|locked| locked.handling.starts_null);
             if starts_null != member.handling.starts_null {
@@ -74,7 +75,9 @@ impl Object<'_> {
                 prefix: format!("{address}."),
                 locked: locked_members.map(|members| &**members),
                 is_in_element: self.is_in_element || !matches!(member.kind, Kind::Object(_)),
-                is_shared: self.is_shared || shared.contains(&address.as_str()),
+                is_exempt: self.is_exempt
+                    || may_replace(member)
+                    || shared.contains(&address.as_str()),
             };
             object.find_changes(inner, shared, changes);
         }
@@ -94,9 +97,14 @@ fn has_nothing_to_show(member: &Attribute) -> bool {
         && member.kind.is_primitive()
         && member.is_readable()
         && !member.sensitive
-        && !member.replaces;
+        && !may_replace(member);
     let has_known_default = member.is_enforced() || member.effective_reset() == Some(&Reset::Null);
     is_plain && has_known_default && !decided::on_attribute(member, Aspect::Unconfigured)
+}
+
+/// Configuring the default later would be a change from null, which must not cost the object.
+fn may_replace(attribute: &Attribute) -> bool {
+    attribute.replaces || !attribute.replaces_when.is_empty()
 }
 
 fn set(member: &mut Attribute, starts_null: bool) {
