@@ -73,7 +73,7 @@ pub struct Parent<'a> {
 
 impl<'a> Parent<'a> {
     /// `type_name` without the provider's prefix.
-    pub fn short<'n>(self, type_name: &'n str) -> &'n str {
+    pub fn short(self, type_name: &str) -> &str {
         let rest = type_name.strip_prefix(&self.provider.name);
         rest.and_then(|rest| rest.strip_prefix('_'))
             .unwrap_or(type_name)
