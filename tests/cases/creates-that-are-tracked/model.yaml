@@ -1031,7 +1031,7 @@ references:
   yard_pump:
     parent_id:
       resource: yard_pump
-      attribute: parent_id
+      attribute: id
       evidence: schema
 skipped:
 - subject: yard_mill
