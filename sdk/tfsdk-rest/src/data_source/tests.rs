@@ -121,7 +121,7 @@ async fn an_element_is_found_in_its_parent() {
     assert_eq!(state.attribute("value"), Some(&2.into()));
     assert_eq!(mock.lines(), ["GET /board"]);
     let (_, diagnostics) = read(&RATE, &mock, &[("name", "c".into())]).await;
-    assert!(messages(&diagnostics).contains("no object whose `name` is"));
+    assert!(messages(&diagnostics).contains("No object has this `name`"));
 }
 
 #[tokio::test]
