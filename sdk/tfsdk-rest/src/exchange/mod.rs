@@ -9,7 +9,7 @@
 //! | What happens to a request before it is sent? | `transforms` runs hooks and expressions; `gate` sees every body last; `conversion_losses` stops one in which an expression loses a value; `scopes`; `conditional` and `etag` for the If-Match header |
 //! | What does a write keep of the object as it was? | `pre_read`; `recent_edits` for earlier writes of this run; `echoed_secrets` |
 //! | What does a response mean? | `reply` classifies it; `parse` finds the object; `misfits` reports values of the wrong type; `capture` keeps the JSON |
-//! | Is the object gone, and does the mapping need a `gone` entry? | `not_found`; `origin` checks that a 404 is the API's; `absence` suggests the entry; `blank_lists` checks that `{}` is an empty list |
+//! | Is the object gone, and does the mapping need a `gone` entry? | `not_found`; `origin` checks that a 404 is the API's; `absence` suggests the entry; `blank_lists` checks that an empty object is an empty list |
 //! | Why was a request refused? | `rejection` for the server's words; `rejected` for errors about single arguments; `in_use` for dependent objects |
 //! | When is a request repeated? | `retries` for lagging replicas; `patience` for a new parent; `siblings` for concurrent writes; `checked_retries` for a write that may have been applied |
 //! | Which further requests does one result need? | `elements` for pages; `lookup` and `shared_list` for one object of a list; `further_reads`; `poll` |
