@@ -65,6 +65,7 @@ fn words_of_attributes() {
             ("{const: a, write_only: true}", "const", "write_only"),
             ("{const: a, replace: true}", "const", "replace"),
             ("{const: a, volatile: true}", "const", "volatile"),
+            ("{const: a, volatile: {with: b}}", "const", "volatile"),
             ("{required: true, optional: true}", "required", "optional"),
             ("{required: true, computed: true}", "required", "computed"),
             ("{required: true, default: a}", "required", "default"),
@@ -74,6 +75,7 @@ fn words_of_attributes() {
             ("{computed: true, clear: omit}", "computed", "clear"),
             ("{default: a, clear: send_null}", "default", "clear"),
             ("{stable: true, volatile: true}", "stable", "volatile"),
+            ("{stable: true, volatile: {with: b}}", "stable", "volatile"),
             (
                 "{write_only: true, computed: true}",
                 "write_only",
