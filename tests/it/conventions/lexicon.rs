@@ -28,7 +28,7 @@ const SYNTAX: [(&str, &[(&str, &str)]); 4] = [
             ("lower/operation/parameter.rs", "MANAGED_HEADERS"),
             ("lower/schema/description.rs", "ENTITIES"),
             ("lower/schema/formats.rs", "TEXTS NUMBERS CASELESS"),
-            ("lower/schema/suggested.rs", "FORMATS"),
+            ("lower/schema/suggested.rs", "FORMATS OTHER_FORMATS"),
         ],
     ),
     (

@@ -92,7 +92,12 @@ fn proven_values_replace_invented_ones_but_no_secret_or_value_of_this_server() {
 #[test]
 fn an_example_that_works_gets_no_line() {
     let properties = "engine: {type: string, description: 'Such as `diesel`.'}";
-    let shop = vans(properties, &["engine"], |call: &mut Call| call.usual());
+    let shop = vans(properties, &["engine"], |call: &mut Call| {
+        if call.method == "POST" && call.body["engine"].is_null() {
+            return (400, json!({"engine": ["This field is required."]}));
+        }
+        call.usual()
+    });
     shop.project.json("van --fix", 0);
     let requests = shop.api.take();
     let has_example =

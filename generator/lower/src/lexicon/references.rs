@@ -64,6 +64,9 @@ pub const TARGET_SCHEMA_SUFFIXES: &str = "base brief compact data detail dto ent
 pub const REPRESENTATIONS: &str = "abridged base basic brief compact detail details dto full info link mini minimal \
     nested nullable read ref reference request response schema short simple summary writable";
 
+/// Words that frameworks add to the names of unrelated schemas, as in `StatusEnum`.
+pub const CLASS_SUFFIXES: &str = "enum serializer";
+
 /// Words after the noun in the name of an object's own schema.
 pub const OWN_SCHEMA_SUFFIXES: &str = "dto representation response";
 

@@ -4,7 +4,7 @@
 //! and `PetRequest` is not, and neither is "A secret." on `TeamKey`, `UserKey` and `SiteKey`: those names share a word.
 
 use super::description::clean;
-use crate::lexicon::references::REPRESENTATIONS;
+use crate::lexicon::references::{CLASS_SUFFIXES, REPRESENTATIONS};
 use crate::model::{Fact, Reason};
 use crate::naming;
 use crate::openapi::Api;
@@ -65,7 +65,7 @@ fn nouns_of(name: &str) -> BTreeSet<String> {
     naming::words(class)
         .unwrap_or_default()
         .iter()
-        .filter(|word| !is_listed(word, REPRESENTATIONS) && !is_listed(word, "enum serializer"))
+        .filter(|word| !is_listed(word, REPRESENTATIONS) && !is_listed(word, CLASS_SUFFIXES))
         .map(|word| naming::singular(word))
         .collect()
 }
