@@ -408,6 +408,10 @@ data_sources:
         sent: never
         returned: never
         equality: exact
+        validators:
+        - one_of:
+          - sand
+          - heavy_clay
         reasons:
         - rule: kind.named_values
           because: users write names for its numbers
