@@ -97,7 +97,7 @@ fn existing_element(address: &str, key: &str, names: &[&str]) -> Failure {
             "Choose another key. Or, to take that element over, first apply it with the values that it has, and then change it.",
         )
         .for_maintainer(
-            "if the API lists every element with its default, set `safeguards: {existing_objects: false}`.",
+            "if the API lists every element with its default, turn off `existing_objects` under the resource's `safeguards`.",
         )
         .stopping(Stop::ExistingElement)
 }
