@@ -157,8 +157,10 @@ impl<'a> Argument<'a> {
             return self.is_own_parent() && self.is_id;
         }
         let fit = self.fit(self.name.stem(), type_name);
-        (fit.is_sibling || fit.is_collection)
-            && self.evidence_for(type_name) == Evidence::Operations
+        // An element has the path of the object that it is a part of.
+        let is_element = self.provider.resources[type_name].element.is_some();
+        let is_named = fit.is_sibling || fit.has_type_name || fit.is_collection && !is_element;
+        is_named && self.evidence_for(type_name) == Evidence::Operations
     }
 
     /// Whether it is the `parent` or `parent_folder` of a folder.

@@ -253,7 +253,7 @@ impl<'c> Recorder<'_, 'c> {
             }
             None if self.is_checked => {
                 let error = Diagnostic::error(Code::ModelInvariant, format!("`{name}` has no id"));
-                let help = format!("name its attribute, as in `reference: {name}.name`");
+                let help = format!("name one of its attributes after a dot, as in `{name}.name`");
                 self.sink
                     .push(error.at(&stated.position, "configured here").help(help));
             }
