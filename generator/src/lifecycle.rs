@@ -59,6 +59,7 @@ impl<'a> Tests<'a> {
             let sources = read.into_iter().flat_map(|all| all.keys());
             let mut types = Vec::from_iter(sources.map(String::as_str));
             types.push(name);
+            types.extend(listed_children(model, name));
             self.of_resource(name, &subsets.with(&types))
         };
         let mut names = Vec::from_iter(model.resources.keys());
@@ -128,6 +129,16 @@ impl<'a> Tests<'a> {
         reports.push((name.to_owned(), report));
         reports
     }
+}
+
+/// The types that the resource lists before a delete, unless their hooks need the compiled crate.
+fn listed_children<'a>(model: &'a Provider, name: &str) -> Vec<&'a str> {
+    let types = model.cascades(name).map(|cascades| cascades.types());
+    let can_run = |child: &&str| {
+        let resource = model.resources.get(*child);
+        *child != name && resource.is_some_and(|resource| !gen_declared::lacks_hooks(resource))
+    };
+    types.into_iter().flatten().filter(can_run).collect()
 }
 
 /// A provider refuses credentials that none of its requests would send.

@@ -94,7 +94,23 @@ pub fn extensions(text: &str) -> Extensions {
         vec!["sink_pet".to_owned(), "sink_b".to_owned()],
     )]
     .into();
+    extensions.cascades = [("sink_pet".to_owned(), cascades(text))].into();
     extensions
+}
+
+fn cascades(text: &str) -> Cascades {
+    let child = Cascade {
+        resource: "sink_b".to_owned(),
+        attribute: "string".to_owned(),
+        parent_attribute: "string".to_owned(),
+        scope: [("integer".to_owned(), text.to_owned())].into(),
+        stated: true,
+    };
+    Cascades {
+        forced_by: "force_destroy".to_owned(),
+        children: vec![child],
+        ..Cascades::default()
+    }
 }
 
 fn login(text: &str) -> crate::model::Login {

@@ -204,7 +204,7 @@ fn explain(parent: Parent<'_>, child_type: &str, attribute: &str, obstacle: Obst
         Obstacle::NoList => (
             "it has no list operation".to_owned(),
             format!(
-                "set `list` in the entry of `{child}`; if the API has no list, use `protect: true` instead"
+                "set `list` in the entry of `{child}`; if the API has no list, use `protect` instead"
             ),
         ),
         Obstacle::Unscoped(name) => (
