@@ -192,7 +192,7 @@ fn refusals_reach_the_practitioner_without_secrets() {
     );
     let output = workspace
         .apply()
-        .failure("returned 422 Unprocessable Entity: not with this name");
+        .failure("The API rejected `name`: not with this name and secret (sensitive).");
     assert!(!output.text().contains("hunter22"), "{}", output.text());
     workspace.write(
         "main.tf",
