@@ -109,7 +109,7 @@ pub fn check_members(jq: &str, attributes: &AttributeMap) -> Result<(), Mistake>
         Ok(Json::Bool(_)) => Err(condition()),
         Ok(Json::Object(forms)) if forms.is_empty() => Err(mistake(
             "its result has no argument, so it compares none",
-            format!("{shape}, or `{{note: null}}` to ignore one"),
+            format!("{shape}, or `.note = null` to ignore one"),
         )),
         Ok(Json::Object(forms)) => check_forms(&forms, attributes),
         // With `.readers + .writers | unique`, a plan would not show that a writer becomes a reader.
