@@ -163,7 +163,10 @@ fn a_pattern_or_format_beside_an_empty_variant_is_honoured() {
         );
         call.usual()
     });
-    assert_passed(&shop.project.json("van", 0));
+    let report = shop.project.json("van", 0);
+    assert_passed(&report);
+    let notes = report["resources"]["shop_van"]["notes"].to_string();
+    assert!(notes.contains("example has an invalid `driver`"), "{notes}");
 }
 
 #[test]

@@ -87,6 +87,7 @@ impl ResourceTest<'_, '_> {
         let test_plan = self.test_plan()?;
         let mut example = self.read_example(&test_plan, first)?;
         self.add_demanded(&test_plan, &mut example);
+        self.replace_invalid(&test_plan, first, &mut example);
         if !self.has_stated_example() {
             example.take_overrides(&self.best.analysis.model, &test_plan);
         }
@@ -140,6 +141,25 @@ impl ResourceTest<'_, '_> {
             let is_lacking = !example.arguments.contains_key(name);
             if is_lacking && example.take_accepted(test_plan, name) {
                 example.faults.push(format!("lacks `{name}`"));
+            }
+        }
+    }
+
+    /// Replaces the invented strings that break a pattern or a format which only the document has.
+    fn replace_invalid(&self, test_plan: &TestPlan, first: &Instance, example: &mut Example) {
+        let Some(resource) = self.best.analysis.model.resources.get(self.type_name) else {
+            return;
+        };
+        for name in &example.invented {
+            let valid = self.with_sampler(test_plan, first, |sampler| {
+                sampler.stricter_example(name, resource.attributes.get(name)?)
+            });
+            if let (Some(valid), Some(own)) = (valid, example.arguments.get_mut(name))
+                && own.is_string()
+                && *own != valid
+            {
+                *own = valid;
+                example.faults.push(format!("has an invalid `{name}`"));
             }
         }
     }

@@ -1,10 +1,10 @@
 //! Makes the values of a page's example safe to send. They keep their shape, but get the marker where they could name
 //! somebody else's object or host: `my-zone` becomes `my-MARKER`, which a server that wants `example.com.` still rejects.
 
-use super::{Sampler, conflicting_attributes, encode_json, fits, names, placeholders};
+use super::{Sampler, conflicting_attributes, documented, encode_json, fits, names, placeholders};
 use crate::plan::{is_harmless, names::STYLES};
 use crate::{body, marks};
-use gen_model::model::{Attribute, Presence};
+use gen_model::model::{Attribute, Kind, Presence};
 use serde_json::Value as Json;
 
 impl Sampler<'_> {
@@ -18,6 +18,18 @@ impl Sampler<'_> {
                 encode_json(&attribute.kind, value);
             }
         }
+    }
+
+    /// A valid string for the argument `name`, if the document constrains it more than `in_model` shows. The example, which
+    /// is written from the model, cannot know that.
+    pub fn stricter_example(&self, name: &str, in_model: &Attribute) -> Option<Json> {
+        let attribute = self.test_plan.attribute(name)?;
+        let is_stricter =
+            attribute.validators != in_model.validators || attribute.example != in_model.example;
+        if !is_stricter || attribute.kind != Kind::String {
+            return None;
+        }
+        documented(name, attribute)
     }
 
     /// What to send for the example's `value` of the argument `name`, in an object whose smallest configuration is
