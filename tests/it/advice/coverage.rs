@@ -97,6 +97,7 @@ fn the_generator_spells_no_line_by_hand() {
         ("replay/mod.rs", "`hook_points: "),
         ("checks/effects.rs", "has `read: never`"),
         ("checks/effects.rs", "such as `error: "),
+        ("overrides/value_table.rs", "write `as: {table}`"),
     ];
     // These show `gen.project.yaml`, which is not a mapping but shares the keys `specs` and `lock`.
     const OF_PROJECT_FILE: &[(&str, &str)] = &[
