@@ -8066,11 +8066,13 @@ references:
       resource: kiosk_slogan
       attribute: board_id
       evidence: operations
+      tentative: true
   kiosk_slogan:
     board_id:
       resource: kiosk_offer
       attribute: board_id
       evidence: operations
+      tentative: true
   kiosk_stand_clean:
     stand_code:
       resource: kiosk_stand

@@ -479,11 +479,13 @@ references:
       resource: garden_tap
       attribute: name
       evidence: operations
+      tentative: true
   garden_tap:
     bed:
       resource: garden_label
       attribute: name
       evidence: operations
+      tentative: true
 skipped:
 - subject: GET /jobs/{job}
   reason: no data source reads it; add one under `data_sources`

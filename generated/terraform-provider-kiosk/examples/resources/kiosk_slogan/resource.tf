@@ -3,13 +3,8 @@ variable "board_id" {
   type = string
 }
 
-resource "kiosk_offer" "example" {
-  board_id = var.board_id
-  what     = "example-what"
-}
-
 resource "kiosk_slogan" "example" {
-  board_id = kiosk_offer.example.board_id
+  board_id = var.board_id
   language = "example-language"
   value    = "example-value"
 }
