@@ -415,6 +415,20 @@ rows:
     paths: {/kilns: {post: {summary: Create or update a kiln}}, "/kilns/{id}": null, "/kilns/{name}": {parameters: *name, get: *read, delete: *bare}}
     mapping: {defaults: {unwrap: data, undocumented: true}}
 
+  # References
+  references:
+    shows: [reference.name, reference.operations, reference.schema, reference.path, reference.none]
+    properties: {parent_id: *text, shelf_id: *text, stand: &referred {$ref: "#/components/schemas/Shelf"}, order_id: *text}
+    paths:
+      /shelves:
+        post:
+          requestBody: {content: {application/json: {schema: *referred}}}
+          responses: {"201": &referred-found {description: Done, content: {application/json: {schema: *referred}}}}
+      /shelves/{shelf_id}: {parameters: [&shelf-id {name: shelf_id, in: path, required: true, schema: *text}], get: {responses: {"200": *referred-found}}, delete: *bare}
+      /shelves/{shelf_id}/pots: {parameters: [*shelf-id], post: *create}
+      /shelves/{shelf_id}/pots/{id}: {parameters: [*shelf-id, {name: id, in: path, required: true, schema: *text}], get: *read, delete: *bare}
+    explain: [kiln.parent_id, kiln.shelf_id, kiln.stand.id, kiln.order_id, pot.shelf_id]
+
   # The lock
   kept-by-the-lock:
     shows: [lock.kept]

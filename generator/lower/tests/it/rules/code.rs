@@ -9,7 +9,7 @@ use std::path::Path;
 pub type Rules = BTreeMap<String, BTreeSet<String>>;
 
 /// The strings that only look like ids, by their beginning: mapping keys, property paths and names of files.
-const NO_RULES: [&str; 14] = [
+const NO_RULES: [&str; 15] = [
     "candidate.json",
     "defaults.",
     "entry.json",
@@ -23,6 +23,7 @@ const NO_RULES: [&str; 14] = [
     "provider.endpoint",
     "provider.parameters",
     "read.from",
+    "volatile.with",
     "www.",
 ];
 
