@@ -59,6 +59,29 @@ fn fix_writes_stable_for_those_outputs_and_names_the_argument_of_another() {
 }
 
 #[test]
+fn fix_finds_the_one_argument_of_a_group_that_an_output_changes_with() {
+    let shop = Shop::start(|call| {
+        let (status, mut body) = call.usual();
+        if body["id"].is_number() {
+            body["ticket"] = format!("t{}", body["width"]).into();
+        }
+        (status, body)
+    });
+    let numbers =
+        ["width", "height", "depth", "weight"].map(|name| format!("{name}: {{type: integer}}"));
+    let properties =
+        numbers.join("\n        ") + "\n        ticket: {type: string, readOnly: true}";
+    let document = include_str!("shop.yaml").replace("admin: {type: boolean}", &properties);
+    shop.project.write("openapi.yaml", &document);
+    let report = shop.project.json("shelf --fix", 0);
+    assert_eq!(
+        entry(&shop, "shelf")["attributes"]["ticket"],
+        json!({"volatile": {"with": "width"}}),
+        "{report}"
+    );
+}
+
+#[test]
 fn fix_marks_the_ids_that_the_server_gives_anew_to_elements() {
     type Renews = fn(&Call) -> bool;
     let cases: [(Renews, Json); 3] = [

@@ -44,7 +44,8 @@ impl Lifecycle<'_> {
             && self.apply_subsets().await
             && self.reorder_lists().await
             && self.change_groups(names).await
-            && self.find_renewed_members().await)
+            && self.find_renewed_members().await
+            && self.separate_sources().await)
         {
             return false;
         }

@@ -13,6 +13,7 @@
 use super::Lifecycle;
 use super::samples::Sample;
 use crate::body;
+use crate::fix::derive;
 use crate::outcome::{Cause, Checked, Step};
 use crate::plan::is_stated;
 use crate::table::outputs::{Effect, OutputUpdate, Renewal, RenewedMembers};
@@ -20,6 +21,9 @@ use gen_model::model::{Attribute, Kind, PlanRule, Presence};
 use serde_json::{Value as Json, json};
 use std::collections::{BTreeMap, BTreeSet};
 use tfsdk_testing::changes::Summary;
+
+/// How many arguments a lifecycle updates alone to learn which of them an output changes with.
+const MOST_SEPARATED: usize = 12;
 
 impl Lifecycle<'_> {
     /// Notes what the update of `plan` has done to each output, whose prior value is in the state `before`.
@@ -64,6 +68,41 @@ impl Lifecycle<'_> {
         } else {
             Effect::Kept
         }
+    }
+
+    /// Updates each argument alone that has changed an output only in a group. Returns whether a usable object is left.
+    pub(super) async fn separate_sources(&mut self) -> bool {
+        if self.context.effort.is_quick || !self.can_recreate() || self.outcome.has_failures() {
+            return true;
+        }
+        let suspects = derive::inseparable_sources(self.test_plan, &self.outcome.output_updates);
+        if suspects.is_empty() {
+            return true;
+        }
+        let mut paths = self.sampled_paths();
+        paths.retain(|path| {
+            suspects.contains(body::root(path))
+                && self.is_updated_in_place(path)
+                && self.has_passed_update(path)
+        });
+        if paths.len() > MOST_SEPARATED {
+            return true;
+        }
+        let config = self.subject.config.clone();
+        let adaptations = self.outcome.adaptations.clone();
+        let failure = self.update_one_by_one(&paths).await.err();
+        let is_usable = !self.is_over() && self.restore_config(config, failure).await;
+        self.outcome.adaptations = adaptations;
+        is_usable
+    }
+
+    async fn update_one_by_one(&mut self, paths: &[String]) -> Checked {
+        for path in paths {
+            if let Some(sample) = self.change_of(path).await {
+                self.update(&[sample]).await?;
+            }
+        }
+        Ok(())
     }
 
     /// Tries each list once in a run. Returns whether a usable object is left.
@@ -205,9 +244,14 @@ impl Lifecycle<'_> {
                 && self.is_update_proven(other)
         });
         let other = paths.into_iter().next()?;
-        let sample = self.samples(std::slice::from_ref(&other)).await.pop()?;
-        let configured = body::get(&self.subject.config, &other);
-        let values = [&sample.value, body::get(&self.base, &other)];
+        self.change_of(&other).await
+    }
+
+    /// A value for the argument at `path` that the subject does not have now.
+    async fn change_of(&mut self, path: &str) -> Option<Sample> {
+        let sample = self.samples(&[path.to_owned()]).await.pop()?;
+        let configured = body::get(&self.subject.config, path);
+        let values = [&sample.value, body::get(&self.base, path)];
         let value = values
             .into_iter()
             .find(|value| !value.is_null() && *value != configured)?

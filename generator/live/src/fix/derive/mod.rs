@@ -55,7 +55,7 @@ pub use presence::clearing::{free_form_clearings, is_unremovable, removal_lines}
 pub use presence::counters::counters;
 pub use presence::keyword::setting;
 pub use presence::required::why_not_optional;
-pub use presence::stable::{dependent_outputs, unchanged_outputs};
+pub use presence::stable::{dependent_outputs, inseparable_sources, unchanged_outputs};
 pub use presence::time::pins_time;
 pub use proposal::Fix;
 pub use response::declaration::declaration;

@@ -260,7 +260,9 @@ fn settings(
         },
         "default" => &["default: VALUE"],
         "plan" if attribute.plan == PlanRule::KeepsPriorValue => &["volatile: true"],
-        "plan" if attribute.plan == PlanRule::ChangesOnUpdate => &["stable: true"],
+        "plan" if attribute.plan == PlanRule::ChangesOnUpdate => {
+            &["stable: true", "volatile: {with: ARGUMENT}"]
+        }
         "replace" | "sent"
             if attribute.replaces
                 && (in_path || matches!(attribute.sent, Sent::OnCreate | Sent::Never)) =>

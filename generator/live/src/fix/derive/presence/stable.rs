@@ -53,14 +53,43 @@ pub fn dependent_outputs(
     let arguments: BTreeSet<&str> = rows.iter().map(|row| body::root(row)).collect();
     let mut outputs = Vec::new();
     for (name, updates) in updates {
-        let is_safe = test_plan
-            .attribute(name)
-            .is_some_and(|output| !output.sensitive && !may_change_later(name, output));
-        if is_safe && let Some(sources) = sources(&arguments, updates) {
+        if may_follow_arguments(test_plan, name)
+            && let Some(sources) = sources(&arguments, updates)
+        {
             outputs.push((name.clone(), sources));
         }
     }
     outputs
+}
+
+/// The arguments that have changed an output only together, so that an update of each alone would narrow its line.
+pub fn inseparable_sources(
+    test_plan: &TestPlan,
+    updates: &BTreeMap<String, Vec<OutputUpdate>>,
+) -> BTreeSet<String> {
+    let mut found = BTreeSet::new();
+    for (name, updates) in updates {
+        let with_effect = |effect| updates.iter().filter(move |update| update.effect == effect);
+        let harmless: BTreeSet<String> = with_effect(Effect::Kept)
+            .flat_map(|update| update.arguments.iter().cloned())
+            .collect();
+        if harmless.is_empty() || !may_follow_arguments(test_plan, name) {
+            continue;
+        }
+        for update in with_effect(Effect::Changed) {
+            let suspects = &update.arguments - &harmless;
+            if suspects.len() > 1 {
+                found.extend(suspects);
+            }
+        }
+    }
+    found
+}
+
+fn may_follow_arguments(test_plan: &TestPlan, name: &str) -> bool {
+    test_plan
+        .attribute(name)
+        .is_some_and(|output| !may_change_later(name, output))
 }
 
 /// Those of `arguments` of which no update has kept the output. `None` unless they explain each of its changes.
