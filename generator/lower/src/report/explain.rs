@@ -8,7 +8,7 @@ mod resource;
 mod text;
 
 use super::Analysis;
-use super::entity::{Entity, Member};
+use super::entity::{Entity, Member, Mode};
 use super::summary::Summary;
 use crate::diagnostic::{line_and_column, nearest};
 use crate::model::{Doubt, Lookup};
@@ -94,6 +94,11 @@ pub fn explain(analysis: &Analysis, subject: &str) -> Result<Explanation, Unknow
         .map(|source| &source.lookup)
     {
         path = below(path, list).unwrap_or(path);
+    }
+    // It is no attribute of the model, and the resource's cascades are the reasons for it.
+    let force_argument = analysis.model.added_force_argument(entity.name);
+    if entity.mode == Mode::Resource && force_argument == Some(path) {
+        path = "";
     }
     let chain = chain(entity, path)?;
     let mut explanation = match chain.split_last() {

@@ -425,9 +425,13 @@ rows:
           requestBody: {content: {application/json: {schema: *referred}}}
           responses: {"201": &referred-found {description: Done, content: {application/json: {schema: *referred}}}}
       /shelves/{shelf_id}: {parameters: [&shelf-id {name: shelf_id, in: path, required: true, schema: *text}], get: {responses: {"200": *referred-found}}, delete: *bare}
-      /shelves/{shelf_id}/pots: {parameters: [*shelf-id], post: *create}
+      /shelves/{shelf_id}/pots:
+        parameters: [*shelf-id]
+        post: *create
+        get: {responses: {"200": {description: Done, content: {application/json: {schema: {type: array, items: *kiln}}}}}}
       /shelves/{shelf_id}/pots/{id}: {parameters: [*shelf-id, {name: id, in: path, required: true, schema: *text}], get: *read, delete: *bare}
-    explain: [kiln.parent_id, kiln.shelf_id, kiln.stand.id, kiln.order_id, pot.shelf_id]
+    mapping: {resources: {shelf: {on_destroy: {cascades_to: pot}}}}
+    explain: [kiln.parent_id, kiln.shelf_id, kiln.stand.id, kiln.order_id, pot.shelf_id, shelf.force_destroy]
 
   # The lock
   kept-by-the-lock:
