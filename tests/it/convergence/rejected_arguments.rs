@@ -58,7 +58,8 @@ async fn each_rejected_argument_has_an_error_of_its_own() {
 async fn an_error_has_the_key_of_a_map_and_the_name_of_a_twin() {
     let attributes = json!({"doors": {"type": "map", "order": {"key": "label"}},
         "doors.lock_code": {"write_only": "twin"}});
-    let config = json!({"name": "a", "doors": {"back": {}, "front": {"lock_code_wo": "kq83vz51"}}});
+    let front = json!({"lock_code_wo": "kq83vz51", "lock_code_wo_version": 1});
+    let config = json!({"name": "a", "doors": {"back": {}, "front": front}});
     let body =
         json!({"detail": [{"loc": ["body", "doors", 1, "lockCode"], "msg": "kq83vz51 is weak"}]});
     let errors = errors(&with_doors(), attributes, config, 422, body).await;

@@ -332,8 +332,8 @@ async fn the_patch_of_a_parent_is_not_cut_down_without_evidence() {
 async fn each_write_of_an_element_names_what_its_parent_and_siblings_have_lost() {
     for (place, value, path) in [
         ("/note", json!(""), Some("note")),
-        ("/rules/0/action", json!("allow"), Some("rules/*/action")),
-        ("/rules/0/name", json!("another"), Some("rules/*")),
+        ("/rules/0/action", json!("allow"), Some("rules[*].action")),
+        ("/rules/0/name", json!("another"), Some("rules[*]")),
         ("/count", json!(0), None),
     ] {
         let mut api = elements(move |store, line, body| {
