@@ -143,7 +143,7 @@ fn mistakes_name_the_place_and_the_nearest_name() {
         ),
         (
             "resources: {widget: {on_destroy: maybe}}\n",
-            "`delete`, `forget`, `error` or",
+            "`delete`, `forget`, `error`, `{cascades_to: RESOURCE}` or",
             "mapping.yaml:2:34",
         ),
         (

@@ -12,7 +12,7 @@
 mod group;
 mod program;
 mod respell;
-#[cfg(all(test, feature = "jq"))]
+#[cfg(test)]
 mod tests;
 
 pub(crate) use group::dependents;

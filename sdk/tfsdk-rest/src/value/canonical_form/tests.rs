@@ -1,4 +1,5 @@
 //! Which values get the known spelling, and which keep their own.
+#![cfg(feature = "jq")]
 
 use super::Respelling;
 use crate::declaration::*;
