@@ -90,6 +90,21 @@ fn proven_values_replace_invented_ones_but_no_secret_or_value_of_this_server() {
 }
 
 #[test]
+fn a_value_that_the_server_does_not_store_is_not_published() {
+    let properties = "seats: {type: integer}, axles: {type: integer}";
+    let shop = vans(properties, &[], |call: &mut Call| {
+        if let Some(axles) = call.body.get_mut("axles") {
+            *axles = json!(9);
+        }
+        call.usual()
+    });
+    let overrides = "resources: {shop_van: {create: {seats: 3, axles: 2}}}";
+    let report = shop.project.overridden("van", overrides, 1);
+    let notes = report["resources"]["shop_van"]["notes"].to_string();
+    assert!(notes.contains("{name: my-van, seats: 3}"), "{notes}");
+}
+
+#[test]
 fn an_example_that_works_gets_no_line() {
     let properties = "engine: {type: string, description: 'Such as `diesel`.'}";
     let shop = vans(properties, &["engine"], |call: &mut Call| {

@@ -18,7 +18,7 @@ use crate::outcome::Step;
 use crate::plan::{Class, Sampler, TestPlan, conflicting_attributes, is_stated};
 use crate::table::blame::named_arguments;
 use gen_emit::view::example_arguments;
-use gen_model::model::Provider;
+use gen_model::model::{Presence, Provider};
 use serde_json::{Map, Value as Json};
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -109,10 +109,13 @@ impl ResourceTest<'_, '_> {
                 |text: &str| server.mask(text) != text || self.is_of_other_object(text, first);
             server.is_hidden(name, value) || body::texts(value).into_iter().any(is_private)
         };
-        let accepted = self.with_sampler(test_plan, first, |sampler| {
+        let mut accepted = self.with_sampler(test_plan, first, |sampler| {
             sampler.configure_example(&mut page.values);
             sampler.published(&first.config, analysis.short(self.type_name), &is_secret)
         });
+        accepted
+            .as_object_mut()?
+            .retain(|name, _| !self.is_better_omitted(test_plan, name));
         let invented = page.invented.iter().map(|path| body::root(path).to_owned());
         Some(Example {
             arguments: page.values.as_object()?.clone(),
@@ -120,6 +123,17 @@ impl ResourceTest<'_, '_> {
             accepted,
             faults: Vec::new(),
         })
+    }
+
+    /// Whether the argument is optional, and a create has failed its check. The server has taken the value, but an apply with
+    /// it would fail.
+    fn is_better_omitted(&self, test_plan: &TestPlan, name: &str) -> bool {
+        let outcome = &self.best.outcome;
+        let is_optional = test_plan
+            .attribute(name)
+            .is_some_and(|attribute| attribute.presence != Presence::Required);
+        is_optional
+            && (outcome.has_failed(Step::Create, name) || outcome.has_failed(Step::Plan, name))
     }
 
     /// Whether the text has the marker of a test object other than `first`, as a parent's name does.
