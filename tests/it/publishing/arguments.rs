@@ -67,6 +67,7 @@ fn description<'p>(page: &'p str, name: &str) -> &'p str {
 fn an_argument_has_its_format_its_target_or_its_title() {
     let properties = "
         valid_until: {type: string, format: date-time}
+        ends: {type: string, format: date-time, description: 'The end, as in RFC 3339.'}
         hosts: {type: array, items: {type: string, format: email}}
         opens: {type: string, format: time, description: When the doors open}
         website: {type: string, format: uri, example: 'https://example.org/talk'}
@@ -90,6 +91,10 @@ fn an_argument_has_its_format_its_target_or_its_title() {
             "When the doors open. In the format `time`, such as `12:00:00Z`.",
         ),
         ("website", "A URL, such as `https://example.org/talk`."),
+        (
+            "ends",
+            "The end, as in RFC 3339. Example: `2030-01-31T12:00:00Z`.",
+        ),
         ("day", "As YYYY-MM-DD."),
         (
             "track",
@@ -157,6 +162,19 @@ fn an_example_has_an_array_for_an_open_list_and_the_value_that_a_description_quo
     let page = page(&document(properties, &["grants", "engine"]), "");
     assert_has(&page, &["grants = jsonencode([])", "engine = \"transit\""]);
     assert_eq!(description(&page, "grants"), "A JSON array.");
+}
+
+#[test]
+fn an_example_prefers_a_string_to_an_object_that_needs_an_id() {
+    let mut document = document("{}", &[]);
+    document["components"]["schemas"]["Talk"] = json!({"type": "object", "properties": {
+        "id": {"type": "integer", "readOnly": true},
+        "motto": {"type": "string"},
+        "grant": {"type": "object", "required": ["key_id"], "properties": {"key_id": {"type": "string"}, "level": {"type": "string"}}},
+    }});
+    let page = page(&document, "");
+    assert_has(&page, &["motto = \"example-motto\""]);
+    assert!(!page.contains("var."), "{page}");
 }
 
 #[test]

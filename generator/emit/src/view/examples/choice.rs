@@ -260,10 +260,17 @@ fn rank(name: &str, attribute: &Attribute) -> u8 {
         Kind::Boolean if name.ends_with("enabled") => 1,
         _ if allowed(attribute).is_some() => 2,
         Kind::Boolean => 3,
+        kind if kind.object().is_some_and(|members| requires_id(members)) => 7,
         kind if kind.object().is_some() => 4,
         Kind::Json | Kind::Dynamic => 7,
         _ => 6,
     }
+}
+
+fn requires_id(members: &AttributeMap) -> bool {
+    members
+        .iter()
+        .any(|(name, member)| member.presence == Presence::Required && is_id(name, member))
 }
 
 /// The optional arguments that a create sends, and that no rule relates to others.

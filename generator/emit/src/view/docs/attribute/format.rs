@@ -25,6 +25,9 @@ pub fn sentence(name: &str, attribute: &Attribute) -> Option<String> {
     let example = documented
         .filter(|_| is_single)
         .or_else(|| valid_example(usual_example, attribute));
+    if description.replace(' ', "").contains("rfc3339") {
+        return example.map(|example| format!("Example: {}.", code(&example)));
+    }
     let such_as = example.map(|example| format!(", such as {}", code(&example)));
     let mut sentence = match attribute.kind {
         Kind::List(_) | Kind::Set(_) => format!("Each element is {format}"),
