@@ -74,12 +74,12 @@ async fn a_duplicate_suggests_the_import_and_no_report() {
         (
             400,
             json!({"name": ["Widget already exists."]}),
-            "Choose another `name`, or import the existing object with the ID `<id>`.",
+            "Choose another `name`, or import the existing object with an ID of the format `<id>`.",
         ),
         (
             409,
             json!({"message": "Sorry, that already exists"}),
-            "Choose other values, or import the existing object with the ID `<id>`.",
+            "Choose other values, or import the existing object with an ID of the format `<id>`.",
         ),
     ] {
         let errors = errors(&with_doors(), json!({}), json!({"name": "a"}), status, body).await;
@@ -115,4 +115,26 @@ async fn a_missing_parent_is_reported_at_its_argument() {
     assert_eq!(errors[0].path, "hall");
     let start = "The API did not find this `hall`. POST /halls/north/widgets returned 404";
     assert!(errors[0].detail.starts_with(start), "{}", errors[0]);
+}
+
+#[tokio::test]
+async fn an_absent_argument_is_to_be_set() {
+    let body = json!({"motto": ["This field is required."]});
+    let errors = errors(&with_doors(), json!({}), json!({"name": "a"}), 400, body).await;
+    assert!(
+        errors[0]
+            .detail
+            .contains("Set `motto` in the configuration."),
+        "{}",
+        errors[0]
+    );
+}
+
+#[tokio::test]
+async fn a_404_that_quotes_an_id_is_reported_at_its_argument() {
+    let document = document("put", json!({"key_id": {"type": "string"}}));
+    let config = json!({"name": "a", "key_id": "GK31c2"});
+    let body = json!({"message": "No such credential: GK31c2"});
+    let errors = errors(&document, json!({}), config, 404, body).await;
+    assert_eq!(errors[0].path, "key_id");
 }

@@ -97,7 +97,13 @@ impl Exchange<'_> {
         if response.status == 409 {
             return Some(failure);
         }
-        Some(failure.or_advise(&format!("Correct `{}` in the configuration.", first.path)))
+        // Only the configuration has write-only values.
+        let is_unset = [self.arguments, self.config].iter().all(|object| {
+            let value = object.get(&outside_sets(self.attributes, &first.path));
+            value.is_none_or(|value| value.is_null() || value.is_unknown())
+        });
+        let verb = if is_unset { "Set" } else { "Correct" };
+        Some(failure.or_advise(&format!("{verb} `{}` in the configuration.", first.path)))
     }
 
     /// The argument of each of `errors`, among those that `request` has sent.

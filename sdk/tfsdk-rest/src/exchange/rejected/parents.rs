@@ -21,7 +21,7 @@ impl Exchange<'_> {
         names
     }
 
-    /// Reports `gone` at the parent that the server names, or else at the innermost one.
+    /// Reports `gone` at the parent or id that the server names, or else at the innermost parent.
     pub(crate) fn at_missing_parent(&self, operation: &Operation, gone: Failure) -> Failure {
         let mut parents = self.parents(operation);
         let mentions = |word: &str| !word.is_empty() && gone.rejection().mentions(word);
@@ -32,12 +32,21 @@ impl Exchange<'_> {
         if parents.iter().any(is_named) {
             parents.retain(is_named);
         }
-        // The 404 may also be about an object that the body refers to.
-        let names_other = self.attributes.iter().any(|attribute| {
-            attribute.is_argument() && is_named(&attribute.name) && !parents.iter().any(is_named)
-        });
-        if gone.status() != Some(404) || names_other {
+        if gone.status() != Some(404) {
             return gone;
+        }
+        // The 404 may also be about an object that the body refers to.
+        let arguments = self
+            .attributes
+            .iter()
+            .filter(|attribute| attribute.is_argument());
+        let mut named: Vec<&'static str> = arguments
+            .map(|attribute| attribute.name)
+            .filter(is_named)
+            .collect();
+        if !named.is_empty() && !parents.iter().any(is_named) {
+            named.retain(|name| name.ends_with("_id") && !at(self.arguments, name).is_null());
+            parents = named;
         }
         let Some(innermost) = parents.last() else {
             return gone;

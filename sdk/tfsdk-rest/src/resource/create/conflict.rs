@@ -213,6 +213,11 @@ async fn check_configured_id(
         "Nothing was created, because the provider could not check whether the request would overwrite an existing \
          object.",
     );
+    // The read has no other input.
+    let failure = match identity::own_id(declaration) {
+        Some(name) if failure.is_invalid_request() => failure.at_address(name),
+        _ => failure,
+    };
     Err(
         match is_refusal_of_missing(&failure) || failure.is_forbidden() {
             true => absence::suggest_gone(declaration, failure),

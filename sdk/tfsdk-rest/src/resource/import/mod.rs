@@ -199,7 +199,7 @@ pub(super) fn import_advice(resource: &RestResource) -> Option<String> {
 pub(super) fn with_id_format(declaration: &Resource) -> String {
     match declaration.binding.import_id {
         "" => String::new(),
-        template => format!(" with the ID `{}`", id::placeholders(template)),
+        template => format!(" with an ID of the format `{}`", id::placeholders(template)),
     }
 }
 
