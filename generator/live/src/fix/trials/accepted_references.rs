@@ -13,7 +13,10 @@ use tfsdk_conventions::id;
 impl ResourceTest<'_, '_> {
     /// They change no request, so they get no trial.
     pub(super) fn accepted_references(&self) -> Vec<Fix> {
-        let Some(test_plan) = self.test_plan().filter(|_| !self.is_stopped()) else {
+        if self.is_stopped() {
+            return Vec::new();
+        }
+        let Some(test_plan) = self.test_plan() else {
             return Vec::new();
         };
         let mut fixes = Vec::new();

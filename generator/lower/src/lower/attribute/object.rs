@@ -35,7 +35,11 @@ pub fn lower(api: &Api, shapes: &Shapes, scope: &Scope) -> AttributeMap {
         .unwrap_or_else(|| layout::split(api, &bodies, scope.layout(), &scope.variant_naming()));
     let unsplit = shapes.create.as_deref();
     let is_merged = parts.variants.is_none() && parts.flat.is_none() && parts.tag.is_none();
-    let merged_request = shapes.create.as_ref().filter(|_| is_merged);
+    let merged_request = if is_merged {
+        shapes.create.as_ref()
+    } else {
+        None
+    };
     let tags = super::required_tags::Corrected::of(api, &parts.shapes, scope);
     let shapes = tags.shapes.clone();
     if let Some(create) = &shapes.create {

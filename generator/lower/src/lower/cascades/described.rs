@@ -16,11 +16,10 @@ use crate::openapi::{Api, Location, Shape};
 
 /// What the description of the resource's delete, and of the options that it always sends, says.
 pub fn taken(api: &Api, calls: &Calls, type_name: &str, resource: &Resource) -> Taken {
-    let call = resource
-        .operations
-        .delete
-        .as_ref()
-        .filter(|_| super::is_deleted(resource));
+    if !super::is_deleted(resource) {
+        return Taken::default();
+    }
+    let call = resource.operations.delete.as_ref();
     let Some((call, delete)) = call.and_then(|call| Some((call, calls.of(api, call)?))) else {
         return Taken::default();
     };

@@ -94,8 +94,10 @@ impl<'a> Parent<'a> {
         if !is_addressable(child, attribute) || !is_addressable(self.resource, parent_attribute) {
             return Err(Obstacle::NoAttribute);
         }
-        let list = child.list_of_children().filter(|_| child.element.is_none());
-        let list = list.ok_or(Obstacle::NoList)?;
+        if child.element.is_some() {
+            return Err(Obstacle::NoList);
+        }
+        let list = child.list_of_children().ok_or(Obstacle::NoList)?;
         let is_returned = (child.attributes.find(attribute))
             .is_some_and(|link| link.returned == Returned::Always);
         if !is_returned && list.parameters().all(|name| name != attribute) {

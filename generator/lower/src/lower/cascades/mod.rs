@@ -94,7 +94,10 @@ fn is_deleted(resource: &Resource) -> bool {
 
 /// The inferred cascades of the lock that still work, unless `--update` names the type.
 fn kept(parent: Parent<'_>, (previous, updates): Lock<'_>) -> Vec<Cascade> {
-    let Some(previous) = previous.filter(|_| is_deleted(parent.resource)) else {
+    if !is_deleted(parent.resource) {
+        return Vec::new();
+    }
+    let Some(previous) = previous else {
         return Vec::new();
     };
     let names = ["", parent.type_name, parent.short(parent.type_name)];

@@ -35,11 +35,10 @@ pub fn has_reference_shape(attribute: &Attribute) -> bool {
             || id::PLAIN.contains(&last)
             || ["type", "kind", "url", "uri", "href"].contains(&last)
     };
-    let members = attribute
-        .kind
-        .object()
-        .filter(|_| id_member(attribute).is_some());
-    is_collapsed(attribute) || members.is_some_and(|all| all.iter().all(describes_target))
+    let members = attribute.kind.object();
+    let only_selects = id_member(attribute).is_some()
+        && members.is_some_and(|all| all.iter().all(describes_target));
+    is_collapsed(attribute) || only_selects
 }
 
 pub fn is_identifying(name: &str) -> bool {

@@ -22,9 +22,8 @@ pub fn sentence(name: &str, attribute: &Attribute) -> Option<String> {
         return Some(format!("Example: {}.", code(&example)));
     };
     let is_single = matches!(attribute.kind, Kind::String | Kind::Json);
-    let example = documented
-        .filter(|_| is_single)
-        .or_else(|| valid_example(usual_example, attribute));
+    let own_example = if is_single { documented } else { None };
+    let example = own_example.or_else(|| valid_example(usual_example, attribute));
     if description.replace(' ', "").contains("rfc3339") {
         return example.map(|example| format!("Example: {}.", code(&example)));
     }

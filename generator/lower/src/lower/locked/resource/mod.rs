@@ -111,7 +111,11 @@ fn try_lower_named(
 ) -> Trial<Result<Resource, String>> {
     let mut trial = try_lower(subject, variant);
     if let Ok(resource) = &mut trial.outcome {
-        let former = renamed::former_name(subject, lock).filter(|_| variant.is_none());
+        let former = if variant.is_none() {
+            renamed::former_name(subject, lock)
+        } else {
+            None
+        };
         let name = former.unwrap_or(&subject.proposal.name);
         let locked = value_names::of_locked_resource(lock, name, &resource.attributes);
         value_names::in_resource(resource, locked);
