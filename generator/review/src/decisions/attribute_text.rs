@@ -417,7 +417,10 @@ pub fn fine_print(chain: &[&Attribute]) -> Vec<String> {
             "stays the same when the object is renamed",
         ),
         (handling.keeps_imported, "keeps an imported value"),
-        (handling.starts_null, "null in a new element unless it is set"),
+        (
+            handling.starts_null,
+            "null in a new element unless it is set",
+        ),
         (handling.strictness == Strictness::Exact, "compared exactly"),
     ];
     let facts = facts.into_iter().filter(|(holds, _)| *holds);

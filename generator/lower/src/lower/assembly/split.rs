@@ -11,7 +11,7 @@ use crate::lower::locked::{self, Lock};
 use crate::lower::overrides::{documentation, renaming};
 use crate::lower::reference::lookup::unmatched;
 use crate::lower::resource::{
-    self, guesses, kept_secrets, null_members, list_resource, missing_create, refresh, unoffered,
+    self, guesses, kept_secrets, list_resource, missing_create, null_members, refresh, unoffered,
 };
 use crate::lower::union::naming::{self, Naming};
 use crate::mapping::{OperationMapping, ResourceMapping, Variants};

@@ -9,7 +9,9 @@
 //!
 //! `record` is the object's private state. A *variant* is one alternative of a `oneOf`, which is an attribute of its own.
 
-use crate::convergence::plan::{changes_only_computed, expect_dependent_outputs, omit_unconfigured_members};
+use crate::convergence::plan::{
+    changes_only_computed, expect_dependent_outputs, omit_unconfigured_members,
+};
 use crate::convergence::{ignored, variants};
 use crate::declaration::Resource;
 use crate::hooks;
