@@ -178,7 +178,9 @@ fn a_time_a_short_pattern_and_a_numbered_value_are_tested() {
     let properties = "built: {type: string, format: date-time, nullable: true}, \
     paint: {type: string, pattern: '^[0-9a-f]{6}$', nullable: true}, range: {type: string}";
     let shop = vans(properties, &["range"], |call| call.usual());
-    let rules = "rules: [{match: 'van:range', values: ['{unique_number}']}]";
+    // With some markers, the test takes `paint` for a value that another van may have.
+    let rules = "rules: [{match: 'van:range', values: ['{unique_number}']}, \
+    {match: 'van:paint', shared: true}]";
     let report = shop.project.overridden("van", rules, 0);
     assert_eq!(report["passed"], 1, "{report}");
     let all = sent(&shop, "range");
