@@ -178,7 +178,8 @@ pub fn of(
         let is_deep = path.matches('.').count() > 1;
         let is_covered = found.contains_key(&path)
             || body::parents(&path).any(|outer| found.contains_key(outer));
-        if is_covered || !is_stated && (is_only_own || is_deep) {
+        let may_refer = is_stated || !(is_only_own || is_deep);
+        if is_covered || !may_refer {
             continue;
         }
         let reference = known

@@ -245,5 +245,8 @@ fn is_quantity(name: &str, argument: &Attribute, target: &Resource, key: &str) -
     is_number(&argument.kind)
         && !is_id(name, argument)
         && !is_in_path(argument)
-        && keys.all(|key| is_uuid(key) || is_bounded && key.kind == Kind::String)
+        && keys.all(|key| {
+            let is_text_for_amount = is_bounded && key.kind == Kind::String;
+            is_uuid(key) || is_text_for_amount
+        })
 }

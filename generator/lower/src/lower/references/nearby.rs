@@ -133,8 +133,8 @@ impl<'a> Nearby<'a> {
                         .chain(resource.key())
                         .any(|one| naming::fold(one) == naming::fold(name))
             };
-            (depth.is_some() || is_named && (noun.contains('_') || has_key()))
-                .then_some((depth, is_named))
+            let is_clearly_named = is_named && (noun.contains('_') || has_key());
+            (depth.is_some() || is_clearly_named).then_some((depth, is_named))
         };
         let mut ranked = Vec::from_iter(
             all.filter(|name| *name != owner)

@@ -33,7 +33,8 @@ pub fn key_attribute<'r>(
             && one.kind == argument.kind
             && !is_id(name, argument)
             && !is_in_path(argument);
-        *own == name && (is_content || is_key && (is_always_set || target.import.contains(own)))
+        let is_usable_key = is_key && (is_always_set || target.import.contains(own));
+        *own == name && (is_content || is_usable_key)
     });
     namesake
         .map(|(own, _)| own.as_str())
