@@ -1,25 +1,21 @@
 //! Converts between seconds since 1970, texts, and jq's *broken-down times*: arrays of the year, the month from 0, the day,
 //! hours, minutes, seconds, the weekday from Sunday, and the day of the year from 0. All are in UTC.
 
+use super::time_formats;
 use crate::number;
 use crate::value::Val;
-use chrono::format::{self, Parsed, StrftimeItems};
-use chrono::{DateTime, Datelike, NaiveDate, NaiveTime, Timelike, Utc};
 use jaq_core::ValR;
+use time::{Date, Month, UtcDateTime};
 
 const DAY: i64 = 86_400;
 
-pub(crate) fn is_time_format(format: &str) -> bool {
-    StrftimeItems::new(format).parse().is_ok()
-}
-
 /// The time of a number of seconds or a broken-down time, without its fraction.
-fn time_of(input: &Val) -> ValR<DateTime<Utc>, Val> {
+fn time_of(input: &Val) -> ValR<UtcDateTime, Val> {
     let seconds = match input {
         Val::Array(parts) => seconds_of_parts(&parts.items),
         _ => Some(number::index(input.as_number()?)),
     };
-    let time = seconds.and_then(|seconds| DateTime::from_timestamp(seconds, 0));
+    let time = seconds.and_then(|seconds| UtcDateTime::from_unix_timestamp(seconds).ok());
     time.filter(|time| (1..=9999).contains(&time.year()))
         .ok_or_else(|| input.misused("a time between the years 1 and 9999"))
 }
@@ -36,79 +32,45 @@ fn seconds_of_parts(parts: &[Val]) -> Option<i64> {
 }
 
 fn midnight(year: i64, month: i64, day: i64) -> Option<i64> {
-    let date = NaiveDate::from_ymd_opt(
-        year.try_into().ok()?,
-        month.try_into().ok()?,
-        day.try_into().ok()?,
-    )?;
-    Some(date.and_time(NaiveTime::MIN).and_utc().timestamp())
+    let month = Month::try_from(u8::try_from(month).ok()?).ok()?;
+    let date = Date::from_calendar_date(year.try_into().ok()?, month, day.try_into().ok()?).ok()?;
+    Some(date.midnight().as_utc().unix_timestamp())
 }
 
-fn broken_down(time: DateTime<Utc>, seconds: Val) -> Val {
+fn broken_down(time: UtcDateTime, seconds: Val) -> Val {
     Val::from_iter([
         Val::number(time.year()),
-        Val::number(time.month0()),
+        Val::number(u8::from(time.month()) - 1),
         Val::number(time.day()),
         Val::number(time.hour()),
         Val::number(time.minute()),
         seconds,
-        Val::number(time.weekday().num_days_from_sunday()),
-        Val::number(time.ordinal0()),
+        Val::number(time.weekday().number_days_from_sunday()),
+        Val::number(time.ordinal() - 1),
     ])
 }
 
 pub(super) fn gmtime(input: &Val) -> ValR<Val> {
     let (exact, time) = (input.as_number()?, time_of(input)?);
-    let start_of_minute = time.timestamp() - i64::from(time.second());
+    let start_of_minute = time.unix_timestamp() - i64::from(time.second());
     Ok(broken_down(time, Val::number(exact - start_of_minute)))
 }
 
 pub(super) fn mktime(input: &Val) -> ValR<Val> {
     input.as_array()?;
-    Ok(Val::number(time_of(input)?.timestamp()))
+    Ok(Val::number(time_of(input)?.unix_timestamp()))
 }
 
 pub(super) fn strftime(input: &Val, format: &Val) -> ValR<Val> {
-    let mut text = String::new();
-    let written = time_of(input)?.format(format.as_str()?).write_to(&mut text);
-    written.map_err(|_| format.misused("a time format"))?;
-    Ok(text.into())
+    let text = time_formats::write(time_of(input)?, format.as_str()?);
+    text.map(Val::from)
+        .ok_or_else(|| format.misused("a time format"))
 }
 
 pub(super) fn strptime(input: &Val, format: &Val) -> ValR<Val> {
-    let time = parse(input.as_str()?, format.as_str()?);
+    let time = time_formats::read(input.as_str()?, format.as_str()?);
     let time = time.ok_or_else(|| input.misused("a time in the given format"))?;
     Ok(broken_down(time, Val::number(time.second())))
-}
-
-/// As in jq, `%z` also accepts `Z`, and the offset is not applied. A missing part has its first value.
-fn parse(text: &str, format: &str) -> Option<DateTime<Utc>> {
-    let pieces = format.split("%%").map(|piece| piece.replace("%z", "%#z"));
-    let format = Vec::from_iter(pieces).join("%%");
-    let mut parsed = Parsed::new();
-    format::parse(&mut parsed, text, StrftimeItems::new(&format)).ok()?;
-    if let Some(seconds) = parsed.timestamp() {
-        return DateTime::from_timestamp(seconds, 0);
-    }
-    if parsed.to_naive_date().is_err() {
-        if parsed.year().or(parsed.year_mod_100()).is_none() {
-            parsed.set_year(1900).ok()?;
-        }
-        parsed.set_month(parsed.month().unwrap_or(1).into()).ok()?;
-        parsed.set_day(parsed.day().unwrap_or(1).into()).ok()?;
-    }
-    let [half, hour, minute, second] = [
-        parsed.hour_div_12(),
-        parsed.hour_mod_12(),
-        parsed.minute(),
-        parsed.second(),
-    ]
-    .map(Option::unwrap_or_default);
-    let date = parsed.to_naive_date().ok()?;
-    Some(
-        date.and_hms_opt(half * 12 + hour, minute, second)?
-            .and_utc(),
-    )
 }
 
 /// A fraction of a second is dropped.

@@ -6,8 +6,9 @@ mod definitions;
 mod patterns;
 mod rows;
 mod scalars;
+mod time_formats;
 
-pub(crate) use dates::is_time_format;
+pub(crate) use time_formats::is_time_format;
 
 use crate::budget::Machine;
 use crate::value::Val;

@@ -93,6 +93,21 @@ const RELEASED: &str = r#"
 "yä ya Yb" ; [capture("(\\y)(?<n>\\w)"), gsub("\\y(?<n>\\w)"; .n; "i"), sub("\\y"; "")] => [{"n":"a"},"yä a b","ä ya Yb"]
 "#;
 
+/// The specifiers of 0.2.0 that jq or the `time` crate lacks, and texts that a format would write differently.
+const TIME_FORMATS: &str = r#"
+1425599621 ; strftime("%+ %Z %:z %q %w %v %.3f%.f %3f %s") => "2015-03-05T23:53:41+00:00 UTC +00:00 1 4  5-Mar-2015 .000 000 1425599621"
+"2015-03-05t23:51:47.25Z" ; [strptime("%+", "%Ft%T%.f%z") | todate] => ["2015-03-05T23:51:47Z","2015-03-05T23:51:47Z"]
+"5  mar 69 1:02 pm CET" ; strptime("%d %B %y %I:%M %p %Z") | todate => "2069-03-05T13:02:00Z"
+"2073 22 4" ; strptime("%Y %U %w") | todate => "2073-06-01T00:00:00Z"
+"2015-W10-4" ; strptime("%G-W%V-%u") | todate => "2015-03-05T00:00:00Z"
+"2015-02-30" ; try strptime("%F") catch "refused" => "refused"
+"#;
+
+#[test]
+fn times_have_each_documented_format() {
+    assert_results(TIME_FORMATS);
+}
+
 #[test]
 fn results_are_those_of_jq() {
     assert_results(OF_JQ);
