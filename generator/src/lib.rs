@@ -21,7 +21,6 @@ pub mod draft;
 mod examples;
 pub mod lifecycle;
 pub mod mock_moves;
-#[doc(hidden)]
 pub mod mock_resources;
 mod mock_steps;
 mod mock_waivers;

@@ -30,7 +30,6 @@ mod state;
 mod types;
 mod waiting;
 
-#[doc(hidden)]
 pub use hooks::lacks_hooks;
 pub use settings::beside;
 
@@ -55,7 +54,6 @@ pub fn flat_provider(model: &model::Provider) -> &'static declared::Provider {
 }
 
 /// The flat provider with the hooks of attributes, and with `before_request`.
-#[doc(hidden)]
 pub fn hooked_provider(
     model: &model::Provider,
     before_request: Option<BeforeRequest>,
@@ -114,7 +112,6 @@ pub fn resource(type_name: &str, resource: &model::Resource) -> &'static declare
 }
 
 /// The codec of one resource, with its expressions.
-#[doc(hidden)]
 pub fn codec(type_name: &str, resource: &model::Resource) -> Codec {
     Codec::new(self::resource(type_name, resource)).with_expressions()
 }

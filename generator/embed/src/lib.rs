@@ -18,7 +18,6 @@ pub fn commit(_: TokenStream) -> TokenStream {
 }
 
 /// `Option<&str>`: the URL in `GEN_REPOSITORY`, which only the build of a release sets.
-#[doc(hidden)]
 #[proc_macro]
 pub fn repository(_: TokenStream) -> TokenStream {
     let variable = repository::VARIABLE;

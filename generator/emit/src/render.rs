@@ -22,7 +22,6 @@ mod unrecorded;
 mod workers;
 
 pub use coverage::coverage_page;
-#[doc(hidden)]
 pub use coverage::coverage_page_with_sheets;
 pub use page_size::PageSizes;
 pub use publishing::REGISTRY_MANIFEST;

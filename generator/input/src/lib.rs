@@ -2,7 +2,6 @@
 
 pub mod mapping;
 pub mod openapi;
-#[doc(hidden)]
 pub mod yaml_edit;
 
 use gen_model::{diagnostic, model, naming, source};

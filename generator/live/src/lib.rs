@@ -67,7 +67,6 @@ pub struct Environment<'a> {
 
 /// The further options of one run.
 #[derive(Clone, Copy, Default)]
-#[non_exhaustive]
 pub struct Round<'a> {
     /// Its proven arguments take fewer requests, and no budget cuts their checks.
     pub record: Option<&'a Record>,

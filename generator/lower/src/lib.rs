@@ -23,7 +23,6 @@ mod compare;
 pub mod evolve;
 mod fit;
 mod focus;
-#[doc(hidden)]
 pub mod for_review;
 pub mod infer;
 mod inputs;

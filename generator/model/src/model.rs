@@ -109,13 +109,11 @@ pub use data_source::{DataSource, Lookup};
 pub use destroy::{Gone, OnDestroy, SoftDelete};
 pub use element::Element;
 pub use expression_key::{Converts, Direction, Expression, ExpressionKey};
-#[doc(hidden)]
 pub use expressions::Expressions;
 pub use extensions::{
     BEFORE_REQUEST, BehavesAs, Discovery, Extensions, HookArgument, HookPoints, Oidc, OidcFlow,
     SchemeExtension,
 };
-#[doc(hidden)]
 pub use facts::data;
 pub use facts::{Fact, MappedKey, Topic};
 pub use format::{FORMAT_KEY, FORMAT_VERSION};
@@ -124,7 +122,6 @@ pub use identity::{OnConflict, Told};
 pub use keyed_map::KeyedMap;
 pub use kind::{Kind, Scalar};
 pub use layout::{NESTED_HOOKS, Nesting, Predecessor};
-#[doc(hidden)]
 pub use login::{Login, LoginOutput, LoginRequest};
 pub use method::Method;
 pub use migration::ONE_BEHAVIOUR;
@@ -146,7 +143,6 @@ pub use setting::Setting;
 pub use share::Known;
 pub use slot::Slot;
 pub use state::{LAST_VERSION, Migration, State, Upgrade, import_names};
-#[doc(hidden)]
 pub use switch::{Switch, Switched};
 pub use update::{Body, Clear, Mask, When, mentioned, set_of_element};
 pub use validator::{Form, Validator};
@@ -418,7 +414,6 @@ pub enum Presence {
 
 impl Presence {
     /// Whether a configuration can set the attribute: it is required or optional.
-    #[doc(hidden)]
     pub fn is_argument(self) -> bool {
         !matches!(self, Presence::Computed | Presence::Constant)
     }

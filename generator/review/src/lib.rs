@@ -11,7 +11,6 @@
 //! | Which rows has a reviewer accepted, and have they changed? | `record` |
 //! | Which parts of the model does an acceptance cover? | `behaviour`, `digest` |
 //! | How is a sheet worded and laid out? | `row`, `spelling`, `prose`, `print` |
-#![doc(hidden)]
 
 mod behaviour;
 mod decisions;

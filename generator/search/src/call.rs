@@ -7,7 +7,6 @@ use serde_json::{Value as Json, json};
 
 /// A value that may identify an object, such as its id or name.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct Key {
     pub value: Json,
     /// The property or parameter in which the value was found; empty if there was none.
@@ -18,7 +17,6 @@ pub struct Key {
 /// Where a key was first seen.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
-#[non_exhaustive]
 pub enum Origin {
     /// At this path in the create request.
     Sent(Steps),
@@ -34,7 +32,6 @@ pub enum Origin {
 
 /// A request to one operation.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct Call {
     pub operation: Operation,
     /// Its `path` and `query` parameters, and its `body`.

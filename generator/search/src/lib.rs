@@ -22,7 +22,6 @@ pub mod tree;
 pub use call::{Call, Key, Origin};
 pub use conclude::{Absence, Entries, Miss, Step, Structure, conclude, guess};
 pub use document::{BODY, Family, Operation, PATH, QUERY, families};
-#[doc(hidden)]
 pub use document::{field, words};
 pub use log::{Entry, Log, Response};
 pub use probe::{Creation, Proof, Sample, Server, probe};

@@ -9,7 +9,6 @@ use serde_json::Value as Json;
 use std::collections::BTreeMap;
 
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct Response {
     /// 0 if no response arrived; the body then has the error.
     pub status: u16,

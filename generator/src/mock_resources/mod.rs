@@ -34,7 +34,6 @@ impl Descriptions {
     }
 
     /// Also describes the resources of which the mapping states nothing, unless one of `questions` explains a failure.
-    #[doc(hidden)]
     pub fn for_tests(mapping: &Mapping, model: &Provider, questions: &[Entry]) -> Self {
         Self::new(mapping, model, Some(questions))
     }

@@ -245,11 +245,6 @@ impl Mock {
             "body": serde_json::from_slice(body).unwrap_or_else(|_| text(body)),
         })
     }
-
-    /// Replaces the faults for all later requests.
-    pub fn set_faults(&self, faults: Faults) {
-        lock(&self.server).options.faults = faults;
-    }
 }
 
 struct Server {

@@ -12,7 +12,6 @@ pub fn coverage_page(coverage: &Coverage) -> Result<String, Problem> {
 }
 
 /// `sheets` are those of the review, as its JSON has them.
-#[doc(hidden)]
 pub fn coverage_page_with_sheets<S: serde::Serialize>(
     coverage: &Coverage,
     sheets: &[S],

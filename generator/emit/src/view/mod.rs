@@ -24,7 +24,6 @@ pub use docs::custom_page::custom_pages;
 pub use docs::guide::authentication_guide;
 pub(crate) use docs::index::IndexSections;
 pub use docs::prose::plain;
-#[doc(hidden)]
 pub use docs::review::{PageFinding, review_pages};
 pub use examples::constraints;
 pub use examples::example::required_provider;
@@ -32,7 +31,6 @@ pub use examples::hcl;
 pub use examples::sample::configuration;
 pub use examples::usage::{ExampleArguments, example_arguments};
 pub use manifest::{Inherited, Sdk};
-#[doc(hidden)]
 pub use name::hook_module;
 pub(crate) use name::is_module_name;
 pub use name::package;

@@ -101,7 +101,6 @@ impl ResourceMapping {
 
 impl AttributeMapping {
     /// The source of its expression under `from` or `to`.
-    #[doc(hidden)]
     pub fn expression(&self, direction: Direction) -> Option<&str> {
         let (_, wire) = self
             .written
@@ -110,7 +109,6 @@ impl AttributeMapping {
         wire.get("jq")?.as_str()
     }
 
-    #[doc(hidden)]
     pub fn has_expression(&self) -> bool {
         Direction::BOTH
             .into_iter()

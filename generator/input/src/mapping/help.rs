@@ -11,7 +11,6 @@ const COMMONEST: [&str; 3] = ["resource", "call", "settings"];
 
 /// One meaning of a key. A name such as `wrap` has one in each block that takes it.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct KeyHelp {
     pub name: &'static str,
     /// The section of the reference that lists it.

@@ -29,7 +29,6 @@ mod syntax;
 pub use attribute::constraint::ConstraintMapping;
 pub use attribute::reference::ReferenceMapping;
 pub use attribute::rule::{Rule, combine};
-#[doc(hidden)]
 pub use attribute::types::{StatedMember, StatedType};
 pub use attribute::validate::{Related, RelationMapping};
 pub use attribute::{AttributeMapping, Container, Order, Primitive, Typed, Variants};
@@ -39,12 +38,10 @@ pub use operation::envelope::EnvelopeMapping;
 pub use operation::etag::Etag;
 pub use operation::pagination::{PagingMapping, Place};
 pub use operation::parts::{FurtherRead, MembersMapping, PartsMapping};
-#[doc(hidden)]
 pub use operation::switch::SwitchMapping;
 pub use operation::then::ThenMapping;
 pub use operation::wait::WaitingMapping;
 pub use overrides::{OverriddenReference, overridden_references};
-#[doc(hidden)]
 pub use provider::auth::Carrier;
 pub use provider::auth::{AuthMapping, FLOWS, Variables};
 pub use provider::beside::{BesideMapping, PlatformMapping};
@@ -52,9 +49,7 @@ pub use provider::custom::CustomMapping;
 pub use provider::defaults::{Collection, Collections, Defaults, ServerDefaults};
 pub use provider::hooks::{ArgumentMapping, HooksMapping};
 pub use provider::lint::Lint;
-#[doc(hidden)]
 pub use provider::login::{LoginMapping, LoginStep};
-#[doc(hidden)]
 pub use provider::parameters::ParameterPlace;
 pub use provider::specs::{Spec, add_specs, first_spec, overlays};
 pub use read::NOTHING;

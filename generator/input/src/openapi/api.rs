@@ -252,7 +252,6 @@ impl Api {
     }
 
     /// Where the `$ref`s at `position` lead; `None` if they cannot be resolved.
-    #[doc(hidden)]
     pub fn resolved(&self, position: &Position) -> Option<Position> {
         super::reference::resolve(self, position).ok()
     }
@@ -385,17 +384,14 @@ impl Operation {
     }
 
     /// The first parameter of this name, in any location.
-    #[doc(hidden)]
     pub fn parameter(&self, name: &str) -> Option<&Parameter> {
         self.parameters.iter().find(|one| one.name == name)
     }
 
-    #[doc(hidden)]
     pub fn parameter_in(&self, location: Location, name: &str) -> Option<&Parameter> {
         self.parameters_in(location).find(|one| one.name == name)
     }
 
-    #[doc(hidden)]
     pub fn parameters_in(&self, location: Location) -> impl Iterator<Item = &Parameter> {
         let all = self.parameters.iter();
         all.filter(move |one| one.location == location)

@@ -157,7 +157,6 @@ impl Schema {
     }
 
     /// The variants of a union, or those beside an object's own properties.
-    #[doc(hidden)]
     pub fn choice(&self) -> Option<&Choice> {
         match &self.shape {
             Shape::Union(choice) => Some(choice),
@@ -167,7 +166,6 @@ impl Schema {
     }
 
     /// The schema of an array's elements, or of an object's additional properties.
-    #[doc(hidden)]
     pub fn element(&self) -> Option<&Position> {
         match &self.shape {
             Shape::Array(element) => element.as_ref(),

@@ -29,7 +29,6 @@ struct Block {
 
 /// The values in the overrides that cannot work.
 #[derive(Debug, Default)]
-#[non_exhaustive]
 pub struct InvalidValues {
     /// Each names its argument and its type.
     pub messages: BTreeSet<String>,

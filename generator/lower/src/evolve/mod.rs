@@ -32,7 +32,6 @@ mod simulate;
 pub(crate) mod stale_ignores;
 
 pub use diff::{Change, Rule, diff, serves};
-#[doc(hidden)]
 pub use entries::{Entry, entries};
 pub use history::record;
 pub use lock::{AFRESH, Lock};

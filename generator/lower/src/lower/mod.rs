@@ -90,9 +90,7 @@ pub use self::body::shared_envelope::default_envelope;
 pub use self::field::secrets::{is_secret_key, is_unmarked_secret};
 pub(crate) use self::locked::spelling::paths::restore as restore_path_parameters;
 pub(crate) use self::locked::{Inferred, ModelFile, Previous};
-#[doc(hidden)]
 pub use self::provider::authentication::fallback::is_undocumented as lacks_documented_credential;
-#[doc(hidden)]
 pub use self::provider::name_origin::NameOrigin;
 pub(crate) use self::provider::{credential_parameters, optional_scopes};
 pub(crate) use self::reference::lookup::means;

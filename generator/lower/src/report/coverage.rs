@@ -89,7 +89,6 @@ impl Coverage {
 
 impl Coverage {
     /// For each operation, the candidate that would use it.
-    #[doc(hidden)]
     pub fn candidates_of_operations(&self) -> Vec<Option<&str>> {
         let all = self.candidates.iter();
         let reasons = all.map(|(name, one)| (why_held_back(name, one), name.as_str()));

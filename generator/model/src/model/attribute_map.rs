@@ -36,7 +36,6 @@ impl AttributeMap {
     }
 
     /// Like [`Self::find`], through single objects only, not collections.
-    #[doc(hidden)]
     pub fn find_single(&self, address: &str) -> Option<&Attribute> {
         match address.split_once('.') {
             None => self.get(address),

@@ -186,7 +186,6 @@ pub enum KeyLocation {
 
 impl super::Provider {
     /// The requests that decide which credentials it needs.
-    #[doc(hidden)]
     pub fn main_requests(&self) -> impl Iterator<Item = &super::Operation> {
         let resources = self.resources.values();
         let steps = resources.flat_map(|one| one.operations.steps().into_iter().flatten());
@@ -197,7 +196,6 @@ impl super::Provider {
     }
 
     /// Whether it has a credential that the document or the mapping describes.
-    #[doc(hidden)]
     pub fn has_known_credential(&self) -> bool {
         let is_fallback = |one: &Authentication| {
             self.extensions.fallback_credentials && matches!(one, Authentication::Bearer { .. })
@@ -206,7 +204,6 @@ impl super::Provider {
     }
 
     /// The scopes and fields of token requests that have a server variable or one of the provider's arguments in braces.
-    #[doc(hidden)]
     pub fn token_templates(&self) -> impl Iterator<Item = &String> {
         let grants = self
             .authentication

@@ -5,7 +5,6 @@ use std::collections::{BTreeMap, BTreeSet};
 
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields, default)]
-#[non_exhaustive]
 pub struct Beside {
     /// Its file name in a package, without `.exe`.
     pub executable: String,
@@ -27,7 +26,6 @@ pub struct Beside {
 /// An executable, or a zip archive that has it.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields, default)]
-#[non_exhaustive]
 pub struct PinnedFile {
     /// An `https` URL, or a path, which in a crate is relative to the crate. Empty in an installed package.
     #[serde(skip_serializing_if = "String::is_empty")]

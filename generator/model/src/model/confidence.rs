@@ -46,7 +46,6 @@ pub struct Doubt {
 
 impl Doubt {
     /// The explanations of `doubts`, on one line.
-    #[doc(hidden)]
     pub fn summary(doubts: &[Self]) -> String {
         Vec::from_iter(doubts.iter().map(|doubt| doubt.because.as_str())).join("; ")
     }

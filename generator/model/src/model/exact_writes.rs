@@ -4,7 +4,6 @@ use super::{Attribute, Body, Kind, Method, Operation, Resource, Then, ThenRole};
 
 impl Resource {
     /// What can go wrong without `exact_writes`; `None` if that key changes nothing.
-    #[doc(hidden)]
     pub fn risk_of_inexact_writes(&self) -> Option<String> {
         let mut requests = self.operations.then.iter();
         let of_follow_up = requests.find_map(|then| match then.role {

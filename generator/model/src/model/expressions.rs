@@ -9,7 +9,6 @@ use super::{
 use std::collections::{BTreeMap, HashMap};
 
 /// Sources by their keys, which [`ExpressionKey::parse`] reads.
-#[doc(hidden)]
 pub type Expressions = BTreeMap<String, String>;
 
 impl<'a> Expression<'a> {
@@ -39,35 +38,30 @@ impl<'a> Expression<'a> {
     }
 }
 
-#[doc(hidden)]
 impl Resource {
     pub fn expressions(&self) -> Expressions {
         Finder::default().of_type(&self.jq, &self.attributes)
     }
 }
 
-#[doc(hidden)]
 impl DataSource {
     pub fn expressions(&self) -> Expressions {
         Finder::default().of_data_source(self)
     }
 }
 
-#[doc(hidden)]
 impl Action {
     pub fn expressions(&self) -> Expressions {
         self.jq.clone()
     }
 }
 
-#[doc(hidden)]
 impl Ephemeral {
     pub fn expressions(&self) -> Expressions {
         self.jq.clone()
     }
 }
 
-#[doc(hidden)]
 impl Provider {
     /// Those of each type that has any, by its address, such as `data.TYPE`.
     pub fn expressions(&self) -> BTreeMap<String, Expressions> {

@@ -9,18 +9,15 @@ pub const BEFORE_REQUEST: &str = "before_request";
 
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields, default)]
-#[non_exhaustive]
 pub struct Extensions {
     /// By the first attribute of an authentication scheme.
     #[serde(skip_serializing_if = "BTreeMap::is_empty")]
     pub schemes: BTreeMap<String, SchemeExtension>,
     /// The scopes and fields of token requests whose braces are no placeholders, although they name a value.
     #[serde(skip_serializing_if = "BTreeSet::is_empty")]
-    #[doc(hidden)]
     pub literal_braces: BTreeSet<String>,
     /// Whether the provider offers a token and headers only because no credential is documented.
     #[serde(skip_serializing_if = "super::is_false")]
-    #[doc(hidden)]
     pub fallback_credentials: bool,
     /// Whether a provider without credentials fails before its first request.
     #[serde(skip_serializing_if = "super::is_false")]
@@ -56,14 +53,11 @@ pub struct Extensions {
     pub behaves_as: Option<BehavesAs>,
     /// See [`Provider::safeguards`](super::Provider::safeguards).
     #[serde(skip_serializing_if = "BTreeMap::is_empty")]
-    #[doc(hidden)]
     pub safeguards: BTreeMap<String, Vec<String>>,
 }
 
 /// The retired `behaves_as`.
-#[doc(hidden)]
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub enum BehavesAs {
     #[serde(rename = "0.1.5")]
     Release015,
@@ -76,7 +70,6 @@ pub enum BehavesAs {
 /// The points for which the hooks `encode`, `decode` and `after_read` were written. They always run at all.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
-#[non_exhaustive]
 pub enum HookPoints {
     /// As up to 0.1.4.
     Basic,
@@ -89,7 +82,6 @@ pub enum HookPoints {
 /// How a scheme differs from its plain kind.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields, default)]
-#[non_exhaustive]
 pub struct SchemeExtension {
     /// A username and password respond to digest challenges.
     #[serde(skip_serializing_if = "super::is_false")]
@@ -106,17 +98,14 @@ pub struct SchemeExtension {
     pub basic_login: bool,
     /// The JSON template of a login's body.
     #[serde(skip_serializing_if = "Option::is_none")]
-    #[doc(hidden)]
     pub login_body: Option<String>,
     #[serde(skip_serializing_if = "Option::is_none")]
-    #[doc(hidden)]
     pub login: Option<super::Login>,
 }
 
 /// The attributes for a workload's identity token, and how the token request has it.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-#[non_exhaustive]
 pub struct Oidc {
     pub token: Source,
     pub file: Source,
@@ -125,7 +114,6 @@ pub struct Oidc {
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
-#[non_exhaustive]
 pub enum OidcFlow {
     #[default]
     ClientAssertion,
@@ -209,7 +197,6 @@ impl Extensions {
     }
 
     /// The first attribute of each login with a body template, and that template.
-    #[doc(hidden)]
     pub fn login_bodies(&self) -> impl Iterator<Item = (&str, &str)> {
         let schemes = self.schemes.iter();
         schemes.filter_map(|(name, scheme)| Some((name.as_str(), scheme.login_body.as_deref()?)))

@@ -19,13 +19,11 @@ macro_rules! facts {
     ($($(#[$doc:meta])* $fact:ident = $rule:expr $(=> $wording:literal)?,)*) => {
         /// A decision about an attribute, a resource or a proposed resource.
         #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-        #[non_exhaustive]
         pub enum Fact {
             $($(#[$doc])* $fact,)*
         }
 
         impl Fact {
-            #[doc(hidden)]
             pub const ALL: &[Self] = &[$(Self::$fact,)*];
 
             /// Its rule name in `model.yaml`.
@@ -238,7 +236,6 @@ impl Topic {
     pub const NAME: Self = Self("name");
     pub const PARAMETERS: Self = Self("parameters");
     pub const WAIT: Self = Self("wait");
-    #[doc(hidden)]
     pub const PAGE: Self = Self("page");
     pub const PLAN: Self = Self("plan");
     pub const PRESENCE: Self = Self("presence");
@@ -326,7 +323,6 @@ impl Attribute {
     }
 
     /// Why it may be a secret, if only that hides it.
-    #[doc(hidden)]
     pub fn suspicion(&self) -> Option<&str> {
         let reason = self
             .reasons
@@ -336,7 +332,6 @@ impl Attribute {
     }
 
     /// Whether more than a suspicion hides it. A suspicion decides nothing else, such as a lookup or a request.
-    #[doc(hidden)]
     pub fn is_known_secret(&self) -> bool {
         self.sensitive && !self.is(Fact::SuspectedSecret)
     }

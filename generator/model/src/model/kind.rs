@@ -41,19 +41,16 @@ impl Kind {
     }
 
     /// Whether it is a string, a number, a boolean, or a choice of these. JSON text is not.
-    #[doc(hidden)]
     pub fn is_scalar(&self) -> bool {
         self.is_string_or_number() || *self == Kind::Boolean
     }
 
     /// Whether it is a scalar of one type, unlike [`Kind::Scalar`], for which the API accepts several.
-    #[doc(hidden)]
     pub fn is_primitive(&self) -> bool {
         self.is_scalar() && !matches!(self, Kind::Scalar(_))
     }
 
     /// Whether it is a scalar other than a boolean, as an id is.
-    #[doc(hidden)]
     pub fn is_string_or_number(&self) -> bool {
         matches!(
             self,
@@ -96,13 +93,11 @@ impl Kind {
     }
 
     /// The attributes of [`Self::object`], if there is one.
-    #[doc(hidden)]
     pub fn members(&self) -> impl Iterator<Item = &Attribute> {
         self.object().into_iter().flat_map(|all| all.values())
     }
 
     /// Whether a member at any depth passes `test`.
-    #[doc(hidden)]
     pub fn contains(&self, test: fn(&Attribute) -> bool) -> bool {
         self.members()
             .any(|one| test(one) || one.kind.contains(test))

@@ -7,7 +7,6 @@ use serde::{Deserialize, Serialize};
 /// The nesting mode of a block. An object in a list or set is its only element.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
-#[non_exhaustive]
 pub enum Nesting {
     Single,
     List,
@@ -17,7 +16,6 @@ pub enum Nesting {
 /// The library of the provider whose states are taken over.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "lowercase")]
-#[non_exhaustive]
 pub enum Predecessor {
     SdkV2,
     Framework,

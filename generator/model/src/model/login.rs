@@ -9,7 +9,6 @@ use std::collections::BTreeMap;
 type Parameters = BTreeMap<String, String>;
 
 /// A login with `{NAME}` for each input and each earlier output in its templates.
-#[doc(hidden)]
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields, default)]
 pub struct Login {
@@ -33,7 +32,6 @@ pub struct Login {
     pub logout: Option<LoginRequest>,
 }
 
-#[doc(hidden)]
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct LoginRequest {
@@ -55,7 +53,6 @@ pub struct LoginRequest {
 }
 
 /// A value in the response to a request of a login.
-#[doc(hidden)]
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields, default)]
 pub struct LoginOutput {
@@ -82,20 +79,17 @@ impl LoginOutput {
 
 impl super::Extensions {
     /// The login that is known by the attribute `scheme`, if it has more than its grant.
-    #[doc(hidden)]
     pub fn login(&self, scheme: &str) -> Option<&Login> {
         self.schemes.get(scheme)?.login.as_ref()
     }
 
     /// Each such login, by its first attribute.
-    #[doc(hidden)]
     pub fn logins(&self) -> impl Iterator<Item = (&str, &Login)> {
         let schemes = self.schemes.iter();
         schemes.filter_map(|(name, scheme)| Some((name.as_str(), scheme.login.as_ref()?)))
     }
 
     /// Whether a login needs the provider's argument `name`.
-    #[doc(hidden)]
     pub fn is_login_input(&self, name: &str) -> bool {
         self.logins()
             .any(|(_, login)| login.needs.iter().any(|input| input == name))

@@ -27,13 +27,11 @@ pub struct Operations {
 
 impl Operations {
     /// The read, unless it looks for the object in a list.
-    #[doc(hidden)]
     pub fn direct_read(&self) -> Option<&Operation> {
         self.read.as_ref().filter(|read| read.among.is_empty())
     }
 
     /// Create, read, update and delete.
-    #[doc(hidden)]
     pub fn steps(&self) -> [Option<&Operation>; 4] {
         [
             Some(&self.create),
@@ -43,7 +41,6 @@ impl Operations {
         ]
     }
 
-    #[doc(hidden)]
     pub fn steps_mut(&mut self) -> [Option<&mut Operation>; 4] {
         [
             Some(&mut self.create),
@@ -145,13 +142,11 @@ impl Operation {
     }
 
     /// Whether its pagination sets `parameter`.
-    #[doc(hidden)]
     pub fn pages_by(&self, parameter: &str) -> bool {
         self.paging.as_ref().is_some_and(|one| one.uses(parameter))
     }
 
     /// `POST /pets`, as a mapping names the operation.
-    #[doc(hidden)]
     pub fn call(&self) -> String {
         format!("{} {}", self.method.as_str(), self.path)
     }

@@ -22,7 +22,6 @@ pub struct Page {
     pub examples: Vec<String>,
 }
 
-#[doc(hidden)]
 impl Page {
     /// The key of the provider's own page, whose `note` has links. No type has such a name.
     pub const INDEX: &str = "index";
@@ -35,7 +34,6 @@ impl Page {
     pub const SERVER_DEFAULT: &str = "The API's default is ";
 }
 
-#[doc(hidden)]
 impl Attribute {
     /// The description without the server's default, and that default.
     pub fn description_and_default(&self) -> (&str, Option<&str>) {

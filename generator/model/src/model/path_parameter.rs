@@ -15,7 +15,6 @@ pub struct PathParameter {
 
 impl AttributeMap {
     /// `from_provider` as the runtime takes it, with a `?` after the source of an attribute that may stay unset.
-    #[doc(hidden)]
     pub fn declared_defaults(
         &self,
         from_provider: &BTreeMap<String, String>,

@@ -17,7 +17,6 @@ impl Operation {
     }
 
     /// The addresses in the path, query, headers and cookies.
-    #[doc(hidden)]
     pub fn parameters(&self) -> impl Iterator<Item = &str> {
         let arguments = self.arguments().filter_map(Argument::attribute);
         self.path_parameters
@@ -27,7 +26,6 @@ impl Operation {
     }
 
     /// Like [`Self::inputs`], with the step for an old or a new value.
-    #[doc(hidden)]
     pub fn placeholders(&self) -> impl Iterator<Item = &str> {
         let listed = match &self.body {
             Body::Only(names) => &names[..],

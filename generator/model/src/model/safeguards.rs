@@ -10,7 +10,6 @@ use super::Provider;
 use std::collections::BTreeSet;
 use tfsdk_conventions::Safeguard;
 
-#[doc(hidden)]
 impl Provider {
     /// Those of the resource with this name, which lacks the provider's prefix, or of [`Safeguard::OTHER_TYPES`].
     pub fn safeguards(&self, name: &str) -> BTreeSet<Safeguard> {
@@ -37,10 +36,5 @@ impl Provider {
         let name = type_name.strip_prefix(&self.name)?.strip_prefix('_')?;
         let is_recorded = self.extensions.safeguards.contains_key(name);
         is_recorded.then(|| self.safeguards(name))
-    }
-
-    pub fn avoids_duplicates(&self) -> bool {
-        let safeguards = self.safeguards(Safeguard::OTHER_TYPES);
-        safeguards.contains(&Safeguard::Duplicates)
     }
 }

@@ -27,7 +27,6 @@ impl Known {
     }
 
     /// Whether `object` is interned.
-    #[doc(hidden)]
     pub fn has(&self, object: &Attributes) -> bool {
         self.identities.contains(&object.identity())
     }
@@ -102,7 +101,6 @@ impl Provider {
     }
 
     /// The same, keeping the names of the `previous` model.
-    #[doc(hidden)]
     pub fn share_after(&mut self, previous: Option<&Provider>, mut known: Known) {
         for resource in self.resources.values_mut() {
             known.unite(&mut resource.attributes);

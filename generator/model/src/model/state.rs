@@ -153,7 +153,6 @@ impl Resource {
 
     /// The address of each attribute of the identity, with its name there, as the runtime derives it: `metadata.name` is
     /// `name`, or `metadata_name` if that is taken.
-    #[doc(hidden)]
     pub fn identity_names(&self) -> Vec<(&str, String)> {
         let mut names = Vec::<(&str, String)>::new();
         for address in self.identity() {

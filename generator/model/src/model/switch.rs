@@ -85,7 +85,6 @@ impl fmt::Display for Switch {
     }
 }
 
-#[doc(hidden)]
 impl Resource {
     /// The requests with a declared effect, in their order.
     pub fn switches(&self) -> impl Iterator<Item = (&Then, &Switch)> + Clone {

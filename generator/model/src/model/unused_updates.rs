@@ -17,7 +17,6 @@ const DEACTIVATING: [&str; 6] = [
 
 impl Provider {
     /// What is skipped although nobody has asked for that. A `PUT` beside the `PATCH` that updates a resource is no loss.
-    #[doc(hidden)]
     pub fn losses(&self) -> Vec<&Skipped> {
         let resources = self.resources.values();
         let updates = resources.filter_map(|one| one.operations.update.as_ref());
@@ -33,7 +32,6 @@ impl Provider {
     }
 
     /// By resource type, an operation such as `POST /pets/{id}/deactivate`.
-    #[doc(hidden)]
     pub fn deactivations(&self) -> BTreeMap<&str, String> {
         let actions = self
             .actions

@@ -102,10 +102,8 @@ pub enum Sign {
 }
 
 /// The parameters of an operation that reads a task.
-#[doc(hidden)]
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default)]
-#[non_exhaustive]
 pub struct Poll {
     pub path: String,
     #[serde(skip_serializing_if = "BTreeMap::is_empty")]

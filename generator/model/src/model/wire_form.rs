@@ -10,7 +10,6 @@ use tfsdk_conventions::PropertyPath;
 /// The encoding in requests or in responses.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[serde(into = "String", try_from = "String")]
-#[non_exhaustive]
 pub enum WireForm {
     String,
     Number,

@@ -5,7 +5,6 @@ const ACRONYMS: &str = "ACL ACME AI API ASN AWS CA CIDR CORS CPU DCIM DNSSEC GPU
     JSON LAN LDAP MAC MFA mTLS NAT OAuth OAuth2 OIDC OS OTP RBAC SAML SCIM SLA SLO SSO TOTP UDP UI URI URL UUID VLAN WAF WAN";
 
 /// `SSH` for `ssh`, and `URLs` for `urls`. `None` for an ordinary word.
-#[doc(hidden)]
 pub fn acronym(word: &str) -> Option<String> {
     let listed = |word: &str| {
         ACRONYMS

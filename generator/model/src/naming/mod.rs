@@ -12,14 +12,12 @@ mod words;
 #[cfg(test)]
 mod tests;
 
-#[doc(hidden)]
 pub use acronym::acronym;
 pub use noun::{plural, singular, singular_of_collection};
 pub use reserved::is_reserved;
 pub use rust::{identifier, package};
 pub use tfsdk_conventions::fold;
 pub use verb::Verb;
-#[doc(hidden)]
 pub use verb::verbs;
 pub use words::{transliterated, words};
 

@@ -7,7 +7,6 @@ use std::sync::LazyLock;
 
 /// What an operation does.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Verb {
     Create,
     /// Creates an object, or links one that exists.
@@ -117,7 +116,6 @@ const WORDS: [(Verb, [&str; 3]); 10] = [
 ];
 
 /// Subsets of verbs, each for the rules that its comment names.
-#[doc(hidden)]
 pub mod verbs {
     /// In an id or summary: the operation creates.
     pub const CREATING: &[&str] = &["create", "add", "new", "upsert"];
@@ -176,7 +174,6 @@ impl Verb {
 
     /// The verb of a word for the search, which sends real requests. No response can tell a `POST` that reads or deletes
     /// from an action before it has run, so doubtful words give `None`. `List` counts as `Read`, and `Add` as `Create`.
-    #[doc(hidden)]
     pub fn for_search(word: &str) -> Option<Self> {
         match (word, Self::of(word)) {
             (_, Some(_)) if tfsdk_conventions::is_listed(word, verbs::UNSAFE_TO_TRY) => None,

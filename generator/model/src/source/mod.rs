@@ -59,7 +59,6 @@ impl Position {
         }
     }
 
-    #[doc(hidden)]
     pub fn root(file: usize) -> Self {
         Self {
             file,

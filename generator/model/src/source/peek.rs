@@ -12,7 +12,6 @@ pub fn top_level_value(path: &Path, key: &str) -> Option<String> {
 }
 
 /// Whether a line without its indentation `fits`; `None` if there is no readable file.
-#[doc(hidden)]
 pub fn has_line(path: &Path, fits: &dyn Fn(&str) -> bool) -> Option<bool> {
     if !path.is_file() {
         return None;

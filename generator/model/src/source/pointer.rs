@@ -19,7 +19,6 @@ impl Pointer {
     }
 
     /// From unescaped segments.
-    #[doc(hidden)]
     pub fn of(segments: &[impl AsRef<str>]) -> Self {
         segments
             .iter()

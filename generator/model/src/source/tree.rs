@@ -160,7 +160,6 @@ impl Tree {
     }
 
     /// A string, number or boolean as text.
-    #[doc(hidden)]
     pub fn scalar_text(&self) -> Option<String> {
         match self {
             Tree::String(text) | Tree::Number(text) => Some(text.to_string()),
@@ -170,14 +169,12 @@ impl Tree {
     }
 
     /// The elements with their positions, for a list at `at`.
-    #[doc(hidden)]
     pub fn elements_at(&self, at: &Position) -> impl Iterator<Item = (&Tree, Position)> {
         let all = self.elements().iter().enumerate();
         all.map(|(index, one)| (one, at.child(&index.to_string())))
     }
 
     /// The elements of the member `key`; none if it is absent or not a list.
-    #[doc(hidden)]
     pub fn list(&self, key: &str) -> &[Tree] {
         self.get(key).map(Tree::elements).unwrap_or_default()
     }

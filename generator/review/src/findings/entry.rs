@@ -12,7 +12,6 @@ use serde::Serialize;
 const SHOWN: usize = 6;
 
 #[derive(Clone, Debug, Serialize)]
-#[non_exhaustive]
 pub struct Entry {
     /// The kind, and perhaps an attribute: `secret.shown/md5`.
     pub id: String,

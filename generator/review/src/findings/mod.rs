@@ -31,7 +31,6 @@ mod tasks;
 pub use doubts::would_orphan;
 pub use entry::Entry;
 pub use open::open;
-#[doc(hidden)]
 pub use provider::entries as of_provider;
 
 use crate::audit::subject::Subject;
@@ -56,7 +55,6 @@ pub struct Findings {
 
 /// What is open in a model, without the cost of trying repairs.
 #[derive(Clone, Copy, Debug, Default)]
-#[non_exhaustive]
 pub struct Tally {
     /// How many entries [`Findings::audited`] would have.
     pub findings: usize,

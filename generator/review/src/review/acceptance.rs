@@ -13,7 +13,6 @@ use std::collections::{BTreeMap, BTreeSet};
 
 /// The sheets of a check, by the names that users give them.
 #[derive(Debug, Default, Serialize)]
-#[non_exhaustive]
 pub struct Verdict {
     pub reviewed: Vec<String>,
     pub changed: Vec<String>,
@@ -29,7 +28,6 @@ pub struct Verdict {
 
 /// What may change without failing the check.
 #[derive(Debug, Default, Serialize)]
-#[non_exhaustive]
 pub struct NotCovered {
     /// The sheets that were never accepted, and need not be.
     pub unaccepted: Vec<String>,

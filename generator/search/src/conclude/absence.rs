@@ -8,7 +8,6 @@ use serde_json::Value as Json;
 
 /// A sign of a missing object, other than 404, 410 and a list that lacks it.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub enum Absence {
     /// This status, with a body that contains this value or text if the status alone is ambiguous.
     Response(u16, Option<Json>),

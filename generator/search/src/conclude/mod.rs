@@ -21,7 +21,6 @@ use std::collections::BTreeSet;
 
 /// The operations with which an object was created, read, updated and deleted.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct Structure {
     pub create: Step,
     pub read: Step,
@@ -44,7 +43,6 @@ pub struct Structure {
 
 /// Why a search has found no structure.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct Miss {
     /// `create`, `read`, `update` or `delete`.
     pub step: &'static str,

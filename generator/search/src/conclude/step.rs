@@ -13,7 +13,6 @@ const REMAINING_ARGUMENTS: &str = "{*}";
 
 /// A request that has worked, and the envelopes around the object.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct Step {
     pub call: Call,
     /// The body of its response.

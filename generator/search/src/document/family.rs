@@ -6,7 +6,6 @@ use tfsdk_conventions::id;
 
 /// The candidate operations for each lifecycle step of one resource type, the likeliest first.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct Family {
     pub create: Operation,
     /// Single-object reads and lists.
@@ -88,7 +87,6 @@ impl Family {
 
     /// Lets the search find an object that each list element wraps, as in `rows.*.entry`. Inference does without
     /// that, because no server confirms its result.
-    #[doc(hidden)]
     pub fn unwrap_rows(&mut self) {
         self.unwraps_rows = true;
     }

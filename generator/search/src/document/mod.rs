@@ -27,7 +27,6 @@ use wording::Wording;
 
 /// An operation of the document, with its inputs, response values and verb.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct Operation {
     /// Its index among the API's operations.
     pub index: usize,

@@ -32,7 +32,6 @@ pub struct Creation {
 
 /// Evidence that a write's key is the test object's: a read that returned its marker together with that key.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct Proof {
     pub call: Call,
     /// The path of the object, or of its list, in the response.

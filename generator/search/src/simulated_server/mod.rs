@@ -25,7 +25,6 @@ const MARKER: &str = "paperobject";
 
 /// Whether a part of a mapping entry has a value of the simulated server, as a path through a map's key does. No document
 /// or real server has it.
-#[doc(hidden)]
 pub fn is_invented(entry: &Json) -> bool {
     entry.to_string().contains(MARKER)
 }

@@ -22,7 +22,6 @@ pub fn attribute_cases(resource: &Resource, base: &Case, depth: usize) -> Vec<(S
 
 /// The test of the argument at `path`, which also changes it if only a follow-up request can; `None` if it is no argument,
 /// or if `base` tests it.
-#[doc(hidden)]
 pub fn attribute_case(resource: &Resource, base: &Case, path: &str) -> Option<Case> {
     let root = path.split('.').next()?;
     let is_argument = |address| {

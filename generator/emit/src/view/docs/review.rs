@@ -13,7 +13,6 @@ use std::collections::{BTreeSet, HashMap};
 const MOST_NAMED: usize = 5;
 
 #[derive(Debug, Serialize)]
-#[non_exhaustive]
 pub struct PageFinding {
     pub page: String,
     kind: Flaw,

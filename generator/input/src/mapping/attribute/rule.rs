@@ -41,7 +41,6 @@ impl Rule {
     }
 
     /// Whether it may match other attributes than its [`Self::literal_addresses`].
-    #[doc(hidden)]
     pub fn has_wildcard(&self) -> bool {
         self.attributes.iter().any(|one| one.contains('*'))
     }

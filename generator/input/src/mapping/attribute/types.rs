@@ -12,7 +12,6 @@ const WANTED: &str = "a type such as `string`, `integer`, `bool`, `json`, `dynam
                       `map(list(string))` or `\"object({name = string, size = optional(number)})\"`";
 
 /// A type that is complete without the document.
-#[doc(hidden)]
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum StatedType {
     Scalar(Primitive),
@@ -21,7 +20,6 @@ pub enum StatedType {
     Object(Vec<StatedMember>),
 }
 
-#[doc(hidden)]
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct StatedMember {
     /// The API's name.
@@ -133,7 +131,6 @@ impl Reader<'_> {
 }
 
 /// Accessors for keys without a field: the struct is public and cannot gain fields.
-#[doc(hidden)]
 impl AttributeMapping {
     fn value(&self, key: &str) -> Option<&Tree> {
         let (_, value) = self.written.iter().find(|(name, _)| **name == *key)?;

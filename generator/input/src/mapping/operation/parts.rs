@@ -11,31 +11,24 @@ use tfsdk_conventions::Safeguard;
 
 /// The entries of `read` after the first, `members` and `refresh`.
 #[derive(Clone, Debug, Default)]
-#[non_exhaustive]
 pub struct PartsMapping {
     pub reads: Vec<FurtherRead>,
     /// By attribute name.
     pub members: BTreeMap<String, MembersMapping>,
     pub refresh: Option<Placed<crate::mapping::Refresh>>,
-    #[doc(hidden)]
     pub exact_writes: Option<bool>,
-    #[doc(hidden)]
     pub safeguards: BTreeMap<Safeguard, bool>,
     /// The jq expressions of the entry and of its operations, each at its key `from` or `to`.
-    #[doc(hidden)]
     pub expressions: Vec<Placed<String>>,
     /// The expression of the entry's `equal`, at that key.
     pub equal: Option<Placed<String>>,
     /// The property that each `error` names, at the position of its expression.
-    #[doc(hidden)]
     pub error_fields: Vec<Placed<String>>,
     /// The `sets` and `requires` of the entries of `then`.
-    #[doc(hidden)]
     pub switches: Vec<super::switch::SwitchMapping>,
 }
 
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct FurtherRead {
     pub operation: OperationMapping,
     /// The property that holds the whole response.
@@ -43,7 +36,6 @@ pub struct FurtherRead {
 }
 
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct MembersMapping {
     pub position: Position,
     /// Absent where the main read returns the members.

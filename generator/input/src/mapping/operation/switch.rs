@@ -10,7 +10,6 @@ use tfsdk_conventions::placeholder;
 type Values = Vec<(String, Placed<Switched>)>;
 
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct SwitchMapping {
     /// That of its entry of `then`.
     pub position: Position,
@@ -20,7 +19,6 @@ pub struct SwitchMapping {
 }
 
 impl ResourceMapping {
-    #[doc(hidden)]
     pub fn switch_of(&self, then: &ThenMapping) -> Option<&SwitchMapping> {
         let mut switches = self.parts.switches.iter();
         switches.find(|switch| switch.position == then.operation.position)

@@ -21,13 +21,11 @@ const DURATION: &str = "a duration such as `500ms`, `30s`, `20m` or `1h30m`";
 
 impl Mapping {
     /// `defaults.wait`: the API's tasks.
-    #[doc(hidden)]
     pub fn default_waits(&self) -> &[Placed<Wait>] {
         &self.provider.hooks.default_waits
     }
 
     /// Adds the `defaults.wait` of `other`.
-    #[doc(hidden)]
     pub fn add_default_waits(&mut self, other: &Self) {
         let waits = other.default_waits().iter().cloned();
         self.provider.hooks.default_waits.extend(waits);

@@ -59,7 +59,6 @@ pub struct AuthMapping {
 }
 
 /// How a credential is sent, where the document is wrong or silent.
-#[doc(hidden)]
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Carrier {
     Bearer,
@@ -87,13 +86,11 @@ impl Carrier {
 
 impl ProviderMapping {
     /// What `to` says in the entry `key` of `auth`.
-    #[doc(hidden)]
     pub fn carrier(&self, key: &str) -> Option<&Carrier> {
         self.hooks.carriers.get(key)
     }
 
     /// How the entry `key` of `auth` sends an identity token, if its `flow` says so.
-    #[doc(hidden)]
     pub fn oidc_flow(&self, key: &str) -> Option<OidcFlow> {
         self.hooks.oidc_flows.get(key).copied()
     }

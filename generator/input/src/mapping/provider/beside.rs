@@ -12,7 +12,6 @@ const SYSTEMS: [&str; 3] = ["linux", "darwin", "windows"];
 const MACHINES: [&str; 2] = ["amd64", "arm64"];
 
 #[derive(Clone, Debug, Default)]
-#[non_exhaustive]
 pub struct BesideMapping {
     pub position: Position,
     pub executable: Option<Placed<String>>,
@@ -24,7 +23,6 @@ pub struct BesideMapping {
 }
 
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct PlatformMapping {
     pub file: Placed<String>,
     pub sha256: Option<String>,
@@ -32,7 +30,6 @@ pub struct PlatformMapping {
 
 impl Mapping {
     /// `provider.beside`
-    #[doc(hidden)]
     pub fn beside(&self) -> Option<&BesideMapping> {
         self.provider.hooks.beside.as_ref()
     }

@@ -13,19 +13,16 @@ const ELEMENT: &str = "an offer as its note names it, or a question with its rea
 
 impl Mapping {
     /// The offers under `declined`, by type name.
-    #[doc(hidden)]
     pub fn declined_offers(&self) -> &BTreeMap<String, Placed<Vec<String>>> {
         &self.provider.hooks.declined
     }
 
     /// The ids of the questions under `declined`, by type name or `*`.
-    #[doc(hidden)]
     pub fn dismissed_questions(&self) -> &BTreeMap<String, Vec<String>> {
         &self.provider.hooks.dismissed
     }
 
     /// Those that apply to the type `name`.
-    #[doc(hidden)]
     pub fn dismissals<'a>(&'a self, name: &str) -> impl Iterator<Item = &'a String> + use<'a> {
         let lists = [name, ALL].map(|name| self.dismissed_questions().get(name));
         lists.into_iter().flatten().flatten()

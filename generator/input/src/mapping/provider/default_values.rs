@@ -8,13 +8,11 @@ use crate::source::{Position, Tree};
 
 impl ProviderMapping {
     /// The addresses under `default_values`.
-    #[doc(hidden)]
     pub fn default_values(&self) -> &[Placed<String>] {
         &self.hooks.default_values
     }
 
     /// The `lists` flag of that address, if it is set.
-    #[doc(hidden)]
     pub fn default_in_lists(&self, address: &str) -> Option<bool> {
         self.hooks.defaults_in_lists.get(address).copied()
     }

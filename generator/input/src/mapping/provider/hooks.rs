@@ -9,17 +9,14 @@ use std::collections::BTreeMap;
 /// The provider's hook. It also holds settings of other structs, which are public and cannot gain fields. Read
 /// those through the methods of `Mapping` and `ProviderMapping`.
 #[derive(Clone, Debug, Default)]
-#[non_exhaustive]
 pub struct HooksMapping {
     pub before_request: bool,
     pub arguments: BTreeMap<String, ArgumentMapping>,
     /// `provider.hook_points`
     pub points: Option<HookPoints>,
     /// `provider.behaves_as`
-    #[doc(hidden)]
     pub behaves_as: Option<BehavesAs>,
     /// `defaults.safeguards`
-    #[doc(hidden)]
     pub default_safeguards: BTreeMap<tfsdk_conventions::Safeguard, bool>,
     /// `provider.default_values`
     pub default_values: Vec<crate::mapping::Placed<String>>,
@@ -28,7 +25,6 @@ pub struct HooksMapping {
     /// `declined`, by type name.
     pub declined: BTreeMap<String, crate::mapping::Placed<Vec<String>>>,
     /// The findings under `declined`, by type name or `*`.
-    #[doc(hidden)]
     pub dismissed: BTreeMap<String, Vec<String>>,
     /// `provider.beside`
     pub beside: Option<super::beside::BesideMapping>,
@@ -37,7 +33,6 @@ pub struct HooksMapping {
     /// The `flow` of each entry of `provider.auth` that takes an identity token.
     pub(crate) oidc_flows: BTreeMap<String, crate::model::OidcFlow>,
     /// Each login in `provider.auth`.
-    #[doc(hidden)]
     pub logins: BTreeMap<String, super::login::LoginMapping>,
     /// The `in` key of each entry of `provider.parameters`.
     pub(crate) parameter_places: BTreeMap<String, Vec<super::parameters::ParameterPlace>>,
@@ -52,7 +47,6 @@ pub struct HooksMapping {
 }
 
 #[derive(Clone, Debug, Default)]
-#[non_exhaustive]
 pub struct ArgumentMapping {
     pub environment: Option<String>,
     pub sensitive: Option<bool>,

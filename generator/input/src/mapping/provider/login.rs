@@ -25,7 +25,6 @@ const SESSION_KEYS: [&str; 5] = ["steps", "send", "expires", "expired", "logout"
 const TOKEN: &str = "token";
 
 /// A login as it is written.
-#[doc(hidden)]
 #[derive(Clone, Debug, Default)]
 pub struct LoginMapping {
     pub steps: Vec<LoginStep>,
@@ -41,7 +40,6 @@ pub struct LoginMapping {
 }
 
 /// A request of a login as it is written.
-#[doc(hidden)]
 #[derive(Clone, Debug)]
 pub struct LoginStep {
     pub position: Position,

@@ -6,7 +6,6 @@ use crate::source::{Position, Tree};
 
 /// Where requests have a value for which the provider block has a default.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum ParameterPlace {
     Path,
     Query,
@@ -14,7 +13,6 @@ pub enum ParameterPlace {
     Header,
 }
 
-#[doc(hidden)]
 impl ProviderMapping {
     /// What `in` says in the entry `key` of `parameters`.
     pub fn places(&self, key: &str) -> &[ParameterPlace] {

@@ -24,7 +24,6 @@ pub enum Lookups {
 
 impl crate::mapping::Mapping {
     /// `defaults.data_sources.one.by`
-    #[doc(hidden)]
     pub fn default_lookups(&self) -> &[Placed<String>] {
         &self.provider.hooks.default_lookups
     }

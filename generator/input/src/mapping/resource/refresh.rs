@@ -5,7 +5,6 @@ use crate::mapping::{Mapping, Placed};
 use crate::source::{Position, Tree};
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Refresh {
     #[default]
     Read,

@@ -25,7 +25,6 @@ pub enum SecurityScheme {
 
 /// What a scheme specifies beyond its [`SecurityScheme`].
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Mechanism {
     Digest,
     /// With its `openIdConnectUrl`.

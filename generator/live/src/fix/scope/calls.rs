@@ -22,7 +22,6 @@ impl Searches {
     }
 
     /// The operations that the resource has before the test, also those that the document lacks.
-    #[doc(hidden)]
     pub fn own_calls(&self, analysis: &Analysis, type_name: &str) -> Vec<String> {
         texts(self.of_resource(analysis, type_name))
     }

@@ -5,7 +5,6 @@ use crate::model::Provider;
 use crate::naming;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum NameOrigin {
     /// The product in the title.
     Title,

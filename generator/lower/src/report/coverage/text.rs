@@ -18,7 +18,6 @@ impl Coverage {
     }
 
     /// `pages` has a line for each finding about the registry pages.
-    #[doc(hidden)]
     pub fn text_with_pages(&self, all: bool, pages: Vec<String>) -> String {
         let mut text = format!("{}: {}\n\n", self.provider, self.headline().join("\n"));
         text += "  used  ignored  unused  tag\n";
@@ -34,7 +33,6 @@ impl Coverage {
     }
 
     /// Text from the document appears only in code spans and indented blocks, so it is never markup.
-    #[doc(hidden)]
     pub fn markdown_with_pages(&self, all: bool, pages: Vec<String>) -> String {
         let mut text = format!(
             "## API coverage of `{}`\n\n- {}\n",

@@ -13,7 +13,6 @@ impl Reason {
     }
 }
 
-#[doc(hidden)]
 impl Attribute {
     /// The keys that its mapping entry and the rules set.
     pub fn mapped_keys(&self) -> impl Iterator<Item = &str> {
@@ -30,7 +29,6 @@ impl Attribute {
     }
 }
 
-#[doc(hidden)]
 impl Resource {
     /// The arguments that the document's example of the create request sets; null if it has none.
     pub fn request_example(&self) -> serde_json::Value {
@@ -72,7 +70,6 @@ impl Resource {
     }
 }
 
-#[doc(hidden)]
 impl Page {
     /// The document's own words for the objects of a type with these `reasons`.
     pub fn noun(reasons: &[Reason]) -> Option<&str> {

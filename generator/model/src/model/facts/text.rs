@@ -18,7 +18,6 @@ pub trait Stored<'a>: Sized {
     fn read(reason: &'a Reason) -> Option<Self>;
 }
 
-#[doc(hidden)]
 impl Reason {
     /// The reason that stores `data`.
     pub fn of<'a>(data: impl Stored<'a>) -> Self {

@@ -69,7 +69,6 @@ impl<'a> Subject<'a> {
 
 /// A path up to one of its parameters: `/projects/{}/keys/{}`, and the attributes that fill it.
 #[derive(Clone, Default)]
-#[non_exhaustive]
 pub struct Prefix<'a> {
     pub shape: String,
     pub attributes: Vec<&'a str>,
@@ -117,7 +116,6 @@ fn ends_in_parameter(operation: &Operation) -> bool {
 }
 
 /// A resource whose path is the start of another's.
-#[non_exhaustive]
 pub struct Ancestor<'a, 'c> {
     pub type_name: &'a str,
     /// Attributes of the child, each with the ancestor's attribute of the same value.
