@@ -2,6 +2,7 @@
 
 pub(super) mod combine;
 pub(super) mod dialect;
+mod relative_url;
 pub(super) mod security;
 pub(super) mod server;
 pub(super) mod unsupported;

@@ -123,7 +123,7 @@ fn entries_stand_for_their_schemes() {
         panic!("{:?}", provider.authentication);
     };
     assert_eq!(client.first.environment, "A");
-    assert_eq!(client.default_address, "/token");
+    assert_eq!(client.default_address, "./token");
     let Authentication::Granted(login) = &provider.authentication[2] else {
         panic!("{:?}", provider.authentication);
     };

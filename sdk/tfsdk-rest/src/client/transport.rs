@@ -61,7 +61,7 @@ pub(super) fn proxy(endpoint: &Endpoint) -> Option<Proxy> {
     Proxy::of(&endpoint.join("/"), &|name| std::env::var(name).ok())
 }
 
-/// Loads the system's CA certificates only for `https`: a small container that uses plain `http` may have none.
+/// Loads the system's CA certificates only for an `https` endpoint or proxy: a small container that uses plain `http` may have none.
 fn tls_config(endpoint: &Endpoint, settings: &Settings) -> Result<ClientConfig, Failure> {
     let connections = settings.connections.as_ref().map_err(Failure::clone)?;
     let certificates = &connections.certificates;
@@ -76,6 +76,9 @@ fn tls_config(endpoint: &Endpoint, settings: &Settings) -> Result<ClientConfig, 
         let mut config = certificates.tls_config().map_err(wrong)?;
         config.alpn_protocols = vec![b"h2".to_vec(), b"http/1.1".to_vec()];
         return Ok(config);
+    }
+    if proxy(endpoint).is_some_and(|proxy| proxy.url.scheme() == "https") {
+        return certificates.tls_config().map_err(wrong);
     }
     let provider = Arc::new(crypto_provider());
     let builder = ClientConfig::builder_with_provider(provider)

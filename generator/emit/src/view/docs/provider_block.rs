@@ -110,6 +110,9 @@ fn default_url(default: &str) -> String {
         path if path.starts_with('/') => {
             format!(" Defaults to {} on the host of `endpoint`.", code(path))
         }
+        path if path.starts_with('.') => {
+            format!(" Defaults to {}, relative to `endpoint`.", code(path))
+        }
         default => format!(" Defaults to {}.", code(default)),
     }
 }

@@ -1,5 +1,6 @@
 //! Reads a document's security schemes and requirements, in the terms of OpenAPI 3.0.
 
+use super::relative_url;
 use crate::diagnostic::{Code, Diagnostic, Sink};
 use crate::openapi::{Api, Dialect};
 use crate::source::{Pointer, Position, Tree};
@@ -38,7 +39,7 @@ pub enum Mechanism {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Flow {
     pub way: Way,
-    /// The token endpoint, as written.
+    /// The token endpoint: a URL, a path on the API's host, or one that begins with a dot and is relative to the endpoint.
     pub token_url: String,
 }
 
@@ -101,6 +102,11 @@ pub fn read(api: &Api, sink: &mut Sink) -> Schemes {
             continue;
         };
         let mut scheme = scheme(node);
+        if let SecurityScheme::OAuth(flows) = &mut scheme {
+            for flow in flows {
+                flow.token_url = relative_url::resolve(api, api.file, &flow.token_url);
+            }
+        }
         if let SecurityScheme::ApiKey { location, name } = &scheme
             && let Some(warning) =
                 crate::openapi::operation::invalid_api_key(&position, name, location)
@@ -236,7 +242,12 @@ pub(crate) fn scopes(node: &Tree) -> Vec<(String, String)> {
 
 impl Api {
     pub fn mechanism(&self, scheme: &str) -> Option<Mechanism> {
-        self.in_scheme(scheme, |node| mechanism(scheme, node))
+        match self.in_scheme(scheme, |node| mechanism(scheme, node))? {
+            Mechanism::OpenIdConnect(url) => {
+                Some(Mechanism::OpenIdConnect(self.url_of(scheme, &url)?))
+            }
+            other => Some(other),
+        }
     }
 
     /// Whether `scheme` names an HTTP authentication scheme, implemented or not.
@@ -263,14 +274,19 @@ impl Api {
     pub fn refresh_url(&self, scheme: &str) -> Option<String> {
         let url = |flow: &Tree| {
             let url = flow.get("refreshUrl").or(flow.get("tokenUrl"))?;
-            url.as_str().map(str::to_owned)
+            self.url_of(scheme, url.as_str()?)
         };
         self.in_scheme(scheme, |node| match node.get("flows") {
-            Some(flows) => ["authorizationCode", "password"]
+            Some(flows) => ["authorizationCode", "deviceAuthorization", "password"]
                 .into_iter()
                 .find_map(|name| url(flows.get(name)?)),
             None => url(node),
         })
+    }
+
+    fn url_of(&self, scheme: &str, written: &str) -> Option<String> {
+        let file = self.scheme_places.get(scheme)?.file;
+        Some(relative_url::resolve(self, file, written))
     }
 
     fn in_scheme<T>(&self, scheme: &str, read: impl Fn(&Tree) -> Option<T>) -> Option<T> {

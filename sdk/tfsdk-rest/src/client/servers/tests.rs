@@ -236,3 +236,25 @@ fn a_variable_that_moves_the_api_leaves_no_default_host() {
         assert_eq!(resolved(default, other, &[set]).as_deref(), Ok(url));
     }
 }
+
+#[test]
+fn a_relative_token_url_is_resolved_against_the_endpoint() {
+    let config = Value::object([("endpoint", Value::string("https://own.example/shop/v1"))]);
+    let servers = Servers {
+        declaration: &BELOW,
+        config: &config,
+        environment: &|_| None,
+    };
+    for (default, expected) in [
+        ("./token?a=1", "https://own.example/shop/v1/token?a=1"),
+        ("../token", "https://own.example/shop/token"),
+        ("/token", "https://own.example/token"),
+        (
+            "../../..//other.example",
+            "https://own.example//other.example",
+        ),
+    ] {
+        let url = servers.url("token URL", ("token_url", "TOKEN_URL"), default);
+        assert_eq!(url.unwrap().as_str(), expected);
+    }
+}

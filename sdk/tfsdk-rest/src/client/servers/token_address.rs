@@ -29,7 +29,7 @@ impl Servers<'_> {
         }
         Ok(TokenAddress::Known(match grant.address {
             Some(source) => self.url("token URL", source, grant.default_address)?,
-            None => self.at_host(grant.default_address)?,
+            None => self.relative(grant.default_address)?,
         }))
     }
 
@@ -45,8 +45,8 @@ impl Servers<'_> {
         default: &str,
     ) -> Result<Url, Failure> {
         if let Some((text, origin)) = self.given(attribute, variable)? {
-            if text.starts_with('/') {
-                return self.at_host(&text);
+            if is_relative(&text) {
+                return self.relative(&text);
             }
             return parse(attribute, &text, &origin);
         }
@@ -60,8 +60,8 @@ impl Servers<'_> {
                 ),
             ));
         }
-        if text.starts_with('/') {
-            return self.at_host(&text);
+        if is_relative(&text) {
+            return self.relative(&text);
         }
         if let Some(argument) = self.overriding_argument(default)? {
             return Err(Failure::of_attribute(
@@ -76,18 +76,27 @@ impl Servers<'_> {
         parse(attribute, &text, &format!("The provider's default {what}"))
     }
 
-    /// A path, perhaps with a query, on the host of `endpoint`.
-    fn at_host(&self, path: &str) -> Result<Url, Failure> {
-        let host = self.endpoint()?.at("").join("/");
-        // A path alone: `//other.example` would be another host.
-        let path = format!("/{}", path.trim_start_matches(['/', '\\']));
-        host.join(&path).map_err(|_| {
+    /// A path, perhaps with a query: `/token` is at the root of the host of `endpoint`, and `./token` below `endpoint`.
+    fn relative(&self, path: &str) -> Result<Url, Failure> {
+        let path = if path.starts_with('.') {
+            path.to_owned()
+        } else {
+            // A path alone: `//other.example` would be another host.
+            format!("/{}", path.trim_start_matches(['/', '\\']))
+        };
+        self.endpoint()?.join("/").join(&path).map_err(|_| {
             Failure::new(format!(
                 "The token URL path {path:?} is invalid. Configure a valid path or an absolute \
                  URL."
             ))
         })
     }
+}
+
+fn is_relative(url: &str) -> bool {
+    ["/", "./", "../"]
+        .iter()
+        .any(|start| url.starts_with(start))
 }
 
 fn parse(attribute: &'static str, text: &str, origin: &str) -> Result<Url, Failure> {

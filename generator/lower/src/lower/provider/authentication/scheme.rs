@@ -68,11 +68,12 @@ impl Names {
 
     /// A token or discovery URL. A path is resolved against the scheme's own host.
     pub fn address(&self, text: &str) -> String {
-        let address = address(text);
-        match self.origin.as_ref().filter(|_| address.starts_with('/')) {
+        let address = text.trim().to_owned();
+        let is_path = address.starts_with(['/', '.']);
+        match self.origin.as_ref().filter(|_| is_path) {
             // The origin's variables may have no attributes, so the user must configure the URL.
             Some(origin) if origin.contains('{') => String::new(),
-            Some(origin) => format!("{origin}{address}"),
+            Some(origin) => format!("{origin}{}", address.trim_start_matches('.')),
             None => address,
         }
     }
@@ -230,15 +231,6 @@ fn grant(names: &Names, flow: &openapi::Flow) -> Grant {
     grant.address = Some(source("token_url"));
     grant.default_address = names.address(&flow.token_url);
     grant
-}
-
-/// Normalises a URL. A relative one becomes a path on the API's host.
-fn address(text: &str) -> String {
-    let text = text.trim();
-    match text.is_empty() || text.starts_with('/') || text.contains("://") {
-        true => text.to_owned(),
-        false => format!("/{}", text.trim_start_matches("./")),
-    }
 }
 
 pub fn empty(flow: model::Flow, first: Source) -> Grant {

@@ -1,11 +1,10 @@
-//! Keeps the cookies of one origin (RFC 6265). Pure.
+//! Keeps the cookies of a login (RFC 6265). Pure.
 //!
 //! A browser would lose some cookies that a mapping names, so the jar departs from the RFC in these ways:
 //!
 //! | Cookie | Here | Because |
 //! | --- | --- | --- |
 //! | Without a `Path` | Is for all paths | A login at `/auth/login` means its session for `/drinks` too |
-//! | With a `Domain`, or `Secure` | Ignores them | Users may reach the server by its address, or through a tunnel |
 //! | With `Expires` | Goes by the server's clock | An appliance's clock may be years behind |
 
 use crate::wire::response::rate_limit::server_time;
@@ -14,6 +13,7 @@ use http::HeaderMap;
 use http::header::SET_COOKIE;
 use reqwest::Url;
 use std::cmp::Reverse;
+use std::convert::Infallible;
 use std::time::{Duration, SystemTime};
 
 /// The name that stands for every cookie.
@@ -40,10 +40,7 @@ impl Cookie {
 
     /// Whether it has one of the `names`. `csrf*` stands for a name that differs between servers, such as `csrf_443`.
     pub(super) fn is_among(&self, names: &[&str]) -> bool {
-        names.iter().any(|pattern| match pattern.strip_suffix(ALL) {
-            Some(start) => self.name.starts_with(start),
-            None => self.name == *pattern,
-        })
+        names.iter().any(|pattern| is_named(&self.name, pattern))
     }
 
     /// Servers give a CSRF token to anonymous clients too.
@@ -62,9 +59,22 @@ pub(super) struct Jar(CookieStore);
 impl Jar {
     /// Takes the `Set-Cookie` lines among the `headers` of a response from `url`.
     pub(super) fn store(&mut self, url: &Url, headers: &HeaderMap) {
-        let lines = headers.get_all(SET_COOKIE).into_iter();
-        let cookies = lines.filter_map(|line| parse(line.as_bytes(), server_time(headers)));
-        self.0.store_response_cookies(cookies, &without_origin(url));
+        for cookie in set_by(headers) {
+            // The store refuses a cookie of another domain, as RFC 6265 requires.
+            let _ = self.0.insert_raw(&cookie, url);
+        }
+    }
+
+    /// The cookies whose `Domain` and `Secure` allow the host and scheme of `url`, whatever their path.
+    pub(super) fn for_host(&self, url: &Url) -> Self {
+        let allowed = self.0.iter_unexpired().filter(|cookie| {
+            let mut at_its_path = url.clone();
+            at_its_path.set_path(&cookie.path);
+            cookie.matches(&at_its_path)
+        });
+        let allowed = allowed.cloned().map(Ok::<_, Infallible>);
+        let Ok(store) = CookieStore::from_cookies(allowed, false);
+        Self(store)
     }
 
     /// The cookies of all paths.
@@ -74,14 +84,41 @@ impl Jar {
 
     /// The cookies for a request to `url`.
     pub(super) fn matching(&self, url: &Url) -> Vec<Cookie> {
-        in_order(self.0.matches(&without_origin(url)))
+        in_order(self.0.matches(url))
     }
+}
+
+/// Why a jar lacks the cookie that `headers` set and `pattern` names, as the end of a sentence.
+pub(super) fn restriction(pattern: &str, headers: &HeaderMap) -> Option<String> {
+    let cookie = set_by(headers).find(|cookie| {
+        let is_live = cookie.max_age().is_none_or(|left| left.is_positive());
+        is_live && !cookie.value().is_empty() && is_named(cookie.name(), pattern)
+    })?;
+    let hosts = match (cookie.domain(), cookie.secure()) {
+        (Some(domain), Some(true)) => format!("HTTPS and the domain {domain:?}"),
+        (Some(domain), _) => format!("the domain {domain:?}"),
+        (None, Some(true)) => "HTTPS".to_owned(),
+        (None, _) => return None,
+    };
+    Some(format!(
+        "sets the cookie `{pattern}` only for {hosts}, so the provider needs such a URL"
+    ))
+}
+
+fn is_named(name: &str, pattern: &str) -> bool {
+    match pattern.strip_suffix(ALL) {
+        Some(start) => name.starts_with(start),
+        None => name == pattern,
+    }
+}
+
+fn set_by(headers: &HeaderMap) -> impl Iterator<Item = RawCookie<'static>> {
+    let lines = headers.get_all(SET_COOKIE).into_iter();
+    lines.filter_map(move |line| parse(line.as_bytes(), server_time(headers)))
 }
 
 fn parse(line: &[u8], now: SystemTime) -> Option<RawCookie<'static>> {
     let mut cookie = RawCookie::parse(as_text(line)).ok()?;
-    cookie.unset_domain();
-    cookie.set_secure(false);
     if !cookie.path().is_some_and(|path| path.starts_with('/')) {
         cookie.set_path("/");
     }
@@ -103,11 +140,6 @@ fn in_order(mut cookies: Vec<&cookie_store::Cookie<'static>>) -> Vec<Cookie> {
         lifetime: one.max_age().map(|left| left.unsigned_abs()),
     });
     owned.collect()
-}
-
-/// The store files all cookies under one host, since the jar's owner decides who gets them.
-fn without_origin(url: &Url) -> Url {
-    Url::parse(&format!("http://jar{}", url.path())).unwrap_or_else(|_| url.clone())
 }
 
 /// A cookie may have any byte, but the store takes text. So the bytes from 128 on become letters from U+0180 on, none of

@@ -71,8 +71,8 @@ pub(super) struct Run<'a> {
     context: &'a Context,
     /// The inputs, and the outputs so far.
     values: Placeholders,
-    /// The cookies of each origin. Those of an identity provider, which an earlier step has asked, are not for the API.
-    jars: BTreeMap<String, Jar>,
+    /// The cookies by port. RFC 6265 ignores ports, but an identity provider on the API's host shares no cookie with it.
+    jars: BTreeMap<Option<u16>, Jar>,
     reception: Reception,
     /// The lifetimes that the responses have stated.
     lifetimes: Vec<Duration>,
@@ -145,17 +145,18 @@ impl<'a> Run<'a> {
         })
     }
 
-    /// Sends the step at `index`. Returns the cookies of its origin.
+    /// Sends the step at `index`. Returns the cookies for its host.
     async fn step(&mut self, index: usize) -> Result<Jar, Failure> {
         let (source, step) = (self.source, &self.login.steps[index]);
         let url = self.url(step).await?;
-        let origin = url.origin().ascii_serialization();
-        let mut jar = self.jars.remove(&origin).unwrap_or_default();
+        let mut jar = self.jars.remove(&url.port()).unwrap_or_default();
         let request = self.request(step, jar.matching(&url).iter().map(Cookie::pair).collect())?;
         let sent = source.send(&url, (&request, ""), self.settings, self.context);
         let (place, response) = sent.await.map_err(|denied| source.denied(&denied))?;
         jar.store(&url, &response.headers);
         session::learn_cookies(&jar, &source.learned);
+        self.jars.insert(url.port(), jar.clone());
+        let jar = jar.for_host(&url);
 
         // A login form sets its cookie, and then sends the browser to the start page.
         if !response.is_success() && !matches!(response.status, 302 | 303) {
@@ -171,7 +172,6 @@ impl<'a> Run<'a> {
         session::follow_cookies(outputs.collect(), &jar, &mut self.values, &source.learned);
         self.note_lifetime(step, &response);
         self.reception.outline += &refusal::outline(&response);
-        self.jars.insert(origin, jar.clone());
         Ok(jar)
     }
 

@@ -7,7 +7,7 @@
 //! | `cookie:XSRF`, URL-decoded | `Set-Cookie: XSRF=a1%3D; Path=/` | `a1=` |
 
 use super::super::grant;
-use super::cookies::Jar;
+use super::cookies::{Jar, restriction};
 use crate::declaration::LoginOutput;
 use crate::value::pointer;
 use crate::wire::response::{Response, parse_quietly};
@@ -35,7 +35,8 @@ pub(super) fn value(
 pub(super) fn at(location: &str, response: &Response, jar: &Jar) -> Result<String, String> {
     match location.split_once(':') {
         Some(("header", name)) => grant::in_header(name, &response.headers),
-        Some(("cookie", name)) => in_cookie(name, jar),
+        Some(("cookie", name)) => in_cookie(name, jar)
+            .map_err(|missing| restriction(name, &response.headers).unwrap_or(missing)),
         _ if location.is_empty() => whole_body(&String::from_utf8_lossy(&response.body)),
         _ => in_json(location, response),
     }

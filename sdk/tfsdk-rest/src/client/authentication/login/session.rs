@@ -58,9 +58,17 @@ impl Session {
     /// The headers and the query for a request to `url`.
     pub(in crate::client) fn credentials(&self, url: &Url) -> Result<Credentials, Failure> {
         let (values, jar) = &*self.state();
+        let of_host = jar.for_host(url).all();
+        if self.login.sends.is_empty() && self.has_key(&jar.all()) && !self.has_key(&of_host) {
+            return Err(Failure::new(format!(
+                "The login's session cookie is not valid for {}: the server has set it for another host, or only for HTTPS. \
+                 Configure the login and the API with URLs that the cookie allows.",
+                url.origin().ascii_serialization()
+            )));
+        }
         let mut cookies = jar.matching(url);
         cookies.retain(|one| one.is_among(self.login.cookies));
-        // A proxy may have changed the paths, so a cookie that the mapping names is sent in any case.
+        // A proxy may have changed the paths, so a cookie that the mapping names is sent to all of them.
         let named = Vec::from_iter(
             self.login
                 .cookies
@@ -68,7 +76,7 @@ impl Session {
                 .copied()
                 .filter(|name| *name != ALL),
         );
-        for cookie in jar.all() {
+        for cookie in of_host {
             if cookie.is_among(&named) && !cookies.iter().any(|one| one.name == cookie.name) {
                 cookies.push(cookie);
             }
@@ -94,8 +102,12 @@ impl Session {
     /// Whether the server has deleted its cookies, or they have expired. A request would then be anonymous.
     pub(in crate::client) fn has_ended(&self) -> bool {
         let cookies = self.state().1.all();
-        let is_key = |one: &Cookie| one.may_be_session() && self.keys.contains(&one.name);
-        !self.keys.is_empty() && !cookies.iter().any(is_key)
+        !self.keys.is_empty() && !self.has_key(&cookies)
+    }
+
+    fn has_key(&self, cookies: &[Cookie]) -> bool {
+        let is_key = |cookie: &Cookie| cookie.may_be_session() && self.keys.contains(&cookie.name);
+        cookies.iter().any(is_key)
     }
 
     fn state(&self) -> MutexGuard<'_, (Placeholders, Jar)> {

@@ -33,7 +33,10 @@ fn a_request_has_the_live_cookies_of_its_path() {
     let lines = [
         "a=1",
         "b=\"x, y\"; Path=/; max-age=60",
-        "a=2; HttpOnly; Secure; Domain=other.example",
+        "a=2; HttpOnly",
+        "a=; Domain=other.example; Max-Age=0",
+        "f=5; Domain=other.example",
+        "g=6; Secure",
         "a=; Path=/old; Max-Age=0",
         "a=3; Path=/admin",
         "c=3",
@@ -54,6 +57,42 @@ fn a_request_has_the_live_cookies_of_its_path() {
         .into_iter()
         .filter_map(|one| Some(one.lifetime?.as_secs()));
     assert_eq!(Vec::from_iter(lifetimes), [60, 20]);
+}
+
+#[test]
+fn a_cookie_goes_only_to_its_domain_and_scheme() {
+    let lines = [
+        "own=1",
+        "wide=2; Domain=acme.example; Path=/admin",
+        "safe=3; Secure",
+    ];
+    let headers = response(&lines.map(|line| ("set-cookie", line)), "").headers;
+    let mut jar = Jar::default();
+    jar.store(
+        &Url::parse("https://login.acme.example/").unwrap(),
+        &headers,
+    );
+    for (target, expected) in [
+        ("https://login.acme.example/a", "wide own safe"),
+        ("http://login.acme.example/a", "wide own"),
+        ("https://api.acme.example/a", "wide"),
+        ("https://files.example/a", ""),
+    ] {
+        let cookies = jar.for_host(&Url::parse(target).unwrap()).all();
+        let names: Vec<String> = cookies.into_iter().map(|cookie| cookie.name).collect();
+        assert_eq!(names.join(" "), expected, "{target}");
+    }
+}
+
+#[test]
+fn the_error_for_a_cookie_of_another_domain_names_the_domain() {
+    let response = response(&[("set-cookie", "sid=1; Domain=other.example")], "");
+    let output = LoginOutput::new("token", "cookie:sid");
+    let error = output::value(&output, &response, &jar(&response)).unwrap_err();
+    assert!(
+        error.contains(r#"only for the domain "other.example""#),
+        "{error}"
+    );
 }
 
 #[test]
