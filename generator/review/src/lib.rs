@@ -4,13 +4,13 @@
 //!
 //! | Question | Modules |
 //! | --- | --- |
-//! | Which sheets does a run have, and in which state? | `review`, `sheet`, `tally` |
+//! | Which sheets does a run have, and in which state? | `review`, `sheet`, `standing`, `tally` |
 //! | What will the provider do, by the model alone? | `decisions` |
 //! | What does the document say beside that, and which operations are nearby? | `evidence` |
 //! | What may be wrong, and which mapping line repairs it? | `findings` |
 //! | Which rows has a reviewer accepted, and have they changed? | `record` |
 //! | Which parts of the model does an acceptance cover? | `behaviour`, `digest` |
-//! | How is a sheet worded and laid out? | `row`, `spelling`, `prose`, `print` |
+//! | How is a sheet worded and laid out? | `row`, `spelling`, `prose`, `view`, `table`, `print` |
 
 mod behaviour;
 mod decisions;
@@ -24,7 +24,10 @@ mod review;
 mod row;
 mod sheet;
 mod spelling;
+mod standing;
+mod table;
 mod tally;
+mod view;
 
 use gen_input::{mapping, openapi};
 use gen_lower::for_review::{audit, fit, lexicon};
@@ -34,8 +37,11 @@ use gen_model::{diagnostic, model, naming, source};
 pub use behaviour::Behaviour;
 pub use evidence::near_operations;
 pub use print::{Output, text};
-pub use record::Record;
+pub use record::{Change, Record};
 pub use review::{Review, Subject, Verdict};
-pub use row::Detail;
-pub use sheet::{Sheet, State};
-pub use tally::{Tally, with_other_evidence};
+pub use row::{Detail, Quote};
+pub use sheet::{Sheet, SheetKind, State};
+pub use standing::{Standing, Standings, with_other_evidence};
+pub use table::Table;
+pub use tally::Tally;
+pub use view::{AttributeView, RemarkView, RequestView, SheetView};

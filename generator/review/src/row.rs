@@ -2,6 +2,7 @@
 
 use crate::{digest, prose};
 use gen_lower::report::one_line;
+use gen_model::model::Presence;
 use serde::Serialize;
 use serde_json::Value as Json;
 
@@ -142,6 +143,31 @@ pub enum Weight {
     Minor,
 }
 
+/// The text of a row, divided into the columns of a sheet.
+#[derive(Clone, Debug)]
+pub enum Cells {
+    None,
+    Request { method: String, path: String },
+    Attribute(AttributeCells),
+}
+
+#[derive(Clone, Debug)]
+pub struct AttributeCells {
+    pub kind: String,
+    pub presence: Presence,
+    pub if_removed: String,
+}
+
+impl AttributeCells {
+    pub fn needed(&self) -> &'static str {
+        match self.presence {
+            Presence::Required => "required",
+            Presence::Constant => "constant",
+            Presence::Optional | Presence::OptionalComputed | Presence::Computed => "",
+        }
+    }
+}
+
 #[derive(Clone, Debug, Serialize)]
 pub struct Row {
     pub label: Label,
@@ -161,6 +187,8 @@ pub struct Row {
     /// The title, the details or the end of the text that a brief sheet leaves out: they are usual, or another row has them.
     #[serde(skip)]
     pub unsaid: Vec<String>,
+    #[serde(skip)]
+    pub cells: Cells,
     #[serde(skip)]
     pub tracking: Tracking,
     /// A digest of what the document's schemas specify here; empty for nothing.
@@ -187,6 +215,7 @@ impl Row {
             fine_print: Vec::new(),
             quotes: Vec::new(),
             unsaid: Vec::new(),
+            cells: Cells::None,
             tracking: Tracking::Untracked,
             schema: String::new(),
             weight: Weight::Line,
@@ -234,6 +263,33 @@ impl Row {
     pub fn says(&self, part: &str, detail: Detail) -> bool {
         let is_unsaid = detail == Detail::Brief && self.unsaid.iter().any(|one| one == part);
         !part.is_empty() && !is_unsaid
+    }
+
+    /// Whether it states a request, or that a step of the lifecycle has none.
+    pub fn is_step(&self) -> bool {
+        const STEPS: [Label; 6] = [
+            Label::Create,
+            Label::Read,
+            Label::Update,
+            Label::Destroy,
+            Label::Renew,
+            Label::Close,
+        ];
+        matches!(self.cells, Cells::Request { .. }) || STEPS.contains(&self.label)
+    }
+
+    pub fn is_attribute(&self) -> bool {
+        matches!(self.cells, Cells::Attribute(_))
+    }
+
+    pub fn is_computed(&self) -> bool {
+        matches!(&self.cells, Cells::Attribute(cells) if cells.presence == Presence::Computed)
+    }
+
+    /// The details that a sheet shows beside its columns.
+    pub fn notes(&self, detail: Detail) -> Vec<String> {
+        let said = self.details.iter().filter(|part| self.says(part, detail));
+        said.cloned().collect()
     }
 
     /// The text, without an explanation after its colon that is left unsaid.

@@ -1,5 +1,6 @@
 //! A sheet with its state, before it is laid out.
 
+use crate::decisions::Definition;
 use crate::findings::Entry;
 use crate::record::Change;
 use crate::row::{Detail, Row};
@@ -14,6 +15,16 @@ pub enum State {
     Reviewed,
 }
 
+impl State {
+    pub fn label(self) -> &'static str {
+        match self {
+            Self::Changed => "changed",
+            Self::Unreviewed => "not read",
+            Self::Reviewed => "accepted",
+        }
+    }
+}
+
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum SheetKind {
@@ -24,6 +35,16 @@ pub enum SheetKind {
     DataSource,
     Action,
     EphemeralResource,
+}
+
+impl SheetKind {
+    pub(crate) fn of(definition: Definition<'_>) -> Self {
+        match definition {
+            Definition::DataSource(_) => Self::DataSource,
+            Definition::Action(_) => Self::Action,
+            Definition::Ephemeral(_) => Self::EphemeralResource,
+        }
+    }
 }
 
 #[derive(Debug, Serialize)]

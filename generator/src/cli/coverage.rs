@@ -1,12 +1,11 @@
 //! `gen coverage`: reports which operations of the document are used, ignored and unused, which pages need a review, and the open questions.
 
 use super::arguments::{Format, InputArguments, formats};
-use super::{DONE, WRONG, findings, input, project, report};
-use crate::examples;
+use super::{DONE, WRONG, findings, input, project, report, status};
 use crate::model::{Confidence, Doubt};
 use crate::render::coverage_page_with_sheets;
 use crate::report::{Coverage, one_line};
-use crate::view::{PageFinding, review_pages};
+use crate::view::PageFinding;
 use gen_review::findings::{Entry, Findings, of_provider};
 
 const EXAMPLES: &str = "\
@@ -52,12 +51,10 @@ pub fn run(Arguments { input }: &Arguments) -> u8 {
     let all_questions = [provider_questions.as_slice(), questions.as_slice()].concat();
     let coverage = Coverage::new(&analysis);
     let model = &analysis.model;
-    let mut own = match examples::all(model, &project::crate_folder(input, model)) {
-        Ok(all) => all,
+    let pages = match status::weak_pages(model, &project::crate_folder(input, model)) {
+        Ok(pages) => pages,
         Err(problem) => return report::problem(&problem, input.format),
     };
-    own.retain(|one| one.source.is_some() && one.is_of_resource());
-    let pages = review_pages(model, &|name| own.iter().any(|one| one.type_name() == name));
     let lines = pages
         .iter()
         .map(|one| format!("{}: {}  # {}", one.page, one.reason, one.mapping));

@@ -14,6 +14,7 @@
 //! | What do `--sdk`, `--beside` and `--watch` do? | `sdk`, `beside`, `watch` |
 //! | Which hand-written code is missing, or has changed? | `stubs`, `hand_written`, `rust_code` |
 //! | How are results printed? | `report`, `overview`, `findings`, `progress` |
+//! | Is each type reviewed, tested and ready for a release? | `status` |
 //! | Which resources have changed since their live test? | `proofs` |
 //! | How are a user's other files read and written? | `yaml_file`, `whole_file` |
 
@@ -51,6 +52,7 @@ mod rust_code;
 mod sdk;
 mod set;
 mod skill;
+mod status;
 mod stubs;
 mod test;
 mod unused_lock;

@@ -11,6 +11,7 @@ pub use run::{Examples, Verdict};
 use crate::files::{HANDWRITTEN, Handwritten, Problem};
 use crate::model::Provider;
 use crate::view::{Crate, Sdk};
+use std::collections::BTreeSet;
 use std::path::Path;
 
 pub struct Example {
@@ -34,6 +35,19 @@ impl Example {
     pub fn is_of_resource(&self) -> bool {
         self.path.ends_with("/resource.tf")
     }
+}
+
+/// The type names of the resources whose example is in the mapping, or handwritten in the crate in `folder`.
+pub fn resources_with_own(model: &Provider, folder: &Path) -> Result<BTreeSet<String>, Problem> {
+    let handwritten = Handwritten::read(folder)?.documentation;
+    let has_own = |name: &&String| {
+        let page = model.pages.get(*name);
+        page.is_some_and(|page| !page.examples.is_empty())
+            || handwritten.contains_key(&format!(
+                "{HANDWRITTEN}/examples/resources/{name}/resource.tf"
+            ))
+    };
+    Ok(model.resources.keys().filter(has_own).cloned().collect())
 }
 
 /// The example of each type, and the other Terraform files that the crate in `folder` has by hand.

@@ -37,13 +37,14 @@ const CRATES: [(&str, &[&[&str]]); 9] = [
     (
         "generator/review/src/",
         &[
-            &["digest", "prose", "spelling"],
+            &["digest", "prose", "spelling", "table"],
             &["row"],
             &["decisions"],
             &["behaviour"],
             &["record"],
             &["findings"],
             &["evidence", "sheet"],
+            &["standing", "view"],
             &["tally", "print"],
             &["review"],
         ],

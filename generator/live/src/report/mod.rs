@@ -23,7 +23,7 @@ mod resource;
 mod text;
 mod verdicts;
 
-pub use record::{Comparison, Record};
+pub use record::{Comparison, Record, RecordedCheck, RecordedVerdict, Summary, Waiver};
 pub use verdicts::{Save, Verdicts};
 
 use crate::context::Context;

@@ -18,12 +18,15 @@ pub fn kind(attribute: &Attribute) -> String {
         Presence::Computed => "computed",
         Presence::Constant => "constant",
     };
+    format!("{}, {presence}", type_of(attribute))
+}
+
+pub fn type_of(attribute: &Attribute) -> String {
     let variant = if attribute.is_form() { " variant" } else { "" };
-    let of = match attribute.as_map {
-        true => "map(object)".to_owned(),
-        false => type_name(&attribute.kind),
-    };
-    format!("{of}{variant}, {presence}")
+    if attribute.as_map {
+        return format!("map(object){variant}");
+    }
+    format!("{}{variant}", type_name(&attribute.kind))
 }
 
 fn type_name(kind: &Kind) -> String {

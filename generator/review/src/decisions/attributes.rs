@@ -1,8 +1,8 @@
 //! One row for each attribute. The members of an object that recurs in a resource get rows only once.
 
-use super::{About, Decided, Managed, attribute_text};
+use super::{About, Decided, Managed, attribute_text, removal};
 use crate::digest;
-use crate::row::{Detail, Label, Row, Weight};
+use crate::row::{AttributeCells, Cells, Detail, Label, Row, Weight};
 use crate::spelling::{first_words, words};
 use gen_model::model::{Attribute, AttributeMap, Presence, Validator};
 use serde_json::{Value as Json, json};
@@ -94,6 +94,11 @@ pub fn rows<'a>(managed: Managed<'a>, shapes: &Shapes, detail: Detail) -> Vec<De
         if attribute.presence == Presence::Computed && row.details.is_empty() {
             row.weight = Weight::Name;
         }
+        row.cells = Cells::Attribute(AttributeCells {
+            kind: attribute_text::type_of(attribute),
+            presence: attribute.presence,
+            if_removed: removal::cell(managed, &address, &chain),
+        });
         row.add_fine_print(attribute_text::fine_print(&chain));
         let mut members_digest = String::new();
         if let Some(members) = attribute

@@ -48,6 +48,32 @@ pub fn details(managed: Managed<'_>, address: &str, chain: &[&Attribute]) -> Vec
     statements.into_iter().flatten().collect()
 }
 
+/// The column `IF REMOVED` of the argument that ends `chain`.
+pub fn cell(managed: Managed<'_>, address: &str, chain: &[&Attribute]) -> String {
+    let Some((&attribute, outer)) = chain.split_last() else {
+        return String::new();
+    };
+    let argument = Argument {
+        managed,
+        address,
+        attribute,
+        outer,
+    };
+    let has_default =
+        attribute.default.is_some() || managed.resource.from_provider.contains_key(address);
+    let cell = match argument.removal() {
+        _ if !attribute.presence.is_argument() => "",
+        _ if has_default => "default",
+        Removal::Impossible => "",
+        Removal::Keeps => "kept",
+        Removal::Replaces => "replacement",
+        Removal::Updates if !clears(managed, address, chain) => "",
+        Removal::Updates if argument.is_computed() => "server default",
+        Removal::Updates => "cleared",
+    };
+    cell.to_owned()
+}
+
 /// Whether unsetting the argument that ends `chain` makes an update clear or reset its value on the server.
 pub fn clears(managed: Managed<'_>, address: &str, chain: &[&Attribute]) -> bool {
     let Some((&attribute, outer)) = chain.split_last() else {

@@ -2,8 +2,9 @@
 
 use super::writes::has_body;
 use super::{About, Decided};
-use crate::row::{Label, Row};
+use crate::row::{Cells, Label, Row};
 use crate::spelling::{self, word, words};
+use gen_lower::report::one_line;
 use gen_model::model::{Argument, Body, IfMatch, Method, Operation, Pages, Then, Told};
 use serde_json::{Value as Json, json};
 use tfsdk_conventions::Template;
@@ -23,6 +24,10 @@ pub fn row<'a>(label: Label, subject: &str, call: &'a Operation, extra: Json) ->
     .with_details(body(label, call))
     .with_details(response(call))
     .with_details(transport(call));
+    row.cells = Cells::Request {
+        method: call.method.as_str().to_owned(),
+        path: one_line(&word(&call.path)),
+    };
     if label == Label::Create {
         row.leave_unsaid(&format!("sends {ALL}"));
     }

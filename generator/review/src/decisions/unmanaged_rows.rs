@@ -5,7 +5,7 @@ use super::{
     validators,
 };
 use crate::digest;
-use crate::row::{Detail, Label, Row, Weight};
+use crate::row::{AttributeCells, Cells, Detail, Label, Row, Weight};
 use crate::spelling::{self, words};
 use gen_model::model::{
     Action, Attribute, AttributeMap, DataSource, Ephemeral, Expires, Literal, Lookup, Pages,
@@ -209,6 +209,15 @@ impl<'a> Member<'a> {
             attribute_text::kind(attribute)
         };
         let mut row = Row::new(Label::Attribute, &self.address, &text);
+        row.cells = Cells::Attribute(AttributeCells {
+            kind: attribute_text::type_of(attribute),
+            presence: if self.is_result {
+                Presence::Computed
+            } else {
+                attribute.presence
+            },
+            if_removed: String::new(),
+        });
         if !self.is_computed() {
             row.add_details(
                 provider_default.map(|name| format!("defaults to the provider's {name}")),

@@ -30,7 +30,7 @@ mod tasks;
 
 pub use doubts::would_orphan;
 pub use entry::Entry;
-pub use open::open;
+pub use open::{open, open_by_type};
 pub use provider::entries as of_provider;
 
 use crate::audit::subject::Subject;

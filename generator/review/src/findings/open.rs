@@ -16,3 +16,12 @@ pub fn open(api: &Api, mapping: &Mapping, model: &Provider, warned: &Sink) -> Ve
     entries.extend(provider::unlocated_entries(api, mapping, model));
     entries
 }
+
+/// All questions about the provider and its types, each for one type.
+pub fn open_by_type(api: &Api, mapping: &Mapping, model: &Provider, warned: &Sink) -> Vec<Entry> {
+    let mut all = of_types((api, mapping), model, warned.diagnostics(), &|_| true);
+    all.retain(|question| is_asked(question) && !question.is_answered(mapping));
+    let of_types = all.iter().map(|question| Entry::of(&[question]));
+    let of_provider = provider::unlocated_entries(api, mapping, model);
+    of_provider.into_iter().chain(of_types).collect()
+}

@@ -1,7 +1,7 @@
 //! Finds and builds the sheets of data sources, actions and ephemeral resources.
 
 use super::{Asked, Review, Subject};
-use crate::decisions::{self, Definition, Unmanaged};
+use crate::decisions::{self, Unmanaged};
 use crate::row::{Detail, Label, Row};
 use crate::sheet::{Sheet, SheetKind};
 use gen_model::diagnostic::nearest;
@@ -73,11 +73,7 @@ impl<'a> Review<'a> {
     }
 
     pub(super) fn stateless_sheet(&self, unmanaged: Unmanaged<'_>, detail: Detail) -> Sheet {
-        let kind = match unmanaged.definition {
-            Definition::DataSource(_) => SheetKind::DataSource,
-            Definition::Action(_) => SheetKind::Action,
-            Definition::Ephemeral(_) => SheetKind::EphemeralResource,
-        };
+        let kind = SheetKind::of(unmanaged.definition);
         let rows = self.unmanaged_rows(unmanaged, detail);
         Sheet {
             argument: unmanaged.name(),

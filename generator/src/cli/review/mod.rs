@@ -9,6 +9,7 @@ mod record_file;
 
 pub use counts::{Counts, Reviews};
 pub use page::sheets;
+pub use record_file::read as read_record;
 
 use super::arguments::{Format, InputArguments};
 use super::{DONE, WRONG, input, install, project, proofs, report, whole_file};

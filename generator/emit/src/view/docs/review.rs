@@ -15,6 +15,8 @@ const MOST_NAMED: usize = 5;
 #[derive(Debug, Serialize)]
 pub struct PageFinding {
     pub page: String,
+    #[serde(skip)]
+    pub type_name: String,
     kind: Flaw,
     /// Their addresses; empty if it is about the resource itself.
     arguments: Vec<String>,
@@ -142,6 +144,7 @@ impl Documentation<'_> {
         );
         PageFinding {
             page,
+            type_name: type_name.to_owned(),
             kind,
             arguments,
             reason,

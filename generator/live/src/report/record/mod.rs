@@ -1,6 +1,9 @@
 //! Stores the result of each check of a live test in a file that the user commits, and compares a later run with it.
 
 mod digest;
+mod summary;
+
+pub use summary::{RecordedCheck, RecordedVerdict, Summary, Waiver};
 
 use super::{Check, Report, ResourceReport, Status, Verdict};
 use crate::outcome::{Key, Recorded, Step};
