@@ -131,25 +131,67 @@ async fn an_unread_value_of_any_type_stops_only_an_object_that_others_have_set_u
     }
 }
 
-#[tokio::test]
-async fn a_post_that_needs_no_argument_does_not_stop_for_an_unread_value() {
-    let mut document = only_in_requests(json!({"retention": {"type": "integer"}}));
+/// An API whose update is a `POST` with the create's schema, which requires nothing and has the unread `properties`.
+fn updated_by_post(properties: Json, description: &str) -> Json {
+    let mut document = only_in_requests(properties);
+    let create = &mut document["paths"]["/widgets"]["post"]["requestBody"];
+    create["content"]["application/json"]["schema"]["required"] = json!([]);
+    let body = create.clone();
     let item = document["paths"]["/widgets/{id}"].as_object_mut().unwrap();
-    let update = item.remove("put").unwrap();
+    let mut update = item.remove("put").unwrap();
+    update["requestBody"] = body;
+    update["description"] = json!(description);
     item.insert("post".to_owned(), update);
-    let partial_post = |store: &mut Store, line: &str, body: &Json| {
-        store.respond(&line.replace("POST /widgets/", "PATCH /widgets/"), body)
-    };
-    for (presence, is_replacing) in [("required", true), ("optional", false)] {
-        let mapping = mapping(&format!("{{attributes: {{name: {{{presence}: true}}}}}}"));
-        let mut api = api(&document, &mapping, without("retention", partial_post)).await;
+    document
+}
+
+fn replacing_post(store: &mut Store, line: &str, body: &Json) -> Response {
+    store.respond(&line.replace("POST /widgets/", "PUT /widgets/"), body)
+}
+
+fn partial_post(store: &mut Store, line: &str, body: &Json) -> Response {
+    store.respond(&line.replace("POST /widgets/", "PATCH /widgets/"), body)
+}
+
+#[tokio::test]
+async fn a_post_that_may_replace_stops_for_an_unread_value() {
+    for description in [
+        "",
+        "Updates a widget.",
+        "If `name` is omitted, the field is left unchanged.",
+        "A partial update is not supported.",
+        "Replaces the widget. Fields that are omitted are left unchanged in its history.",
+    ] {
+        let document = updated_by_post(json!({"retention": {"type": "integer"}}), description);
+        let mut api = api(&document, "", without("retention", replacing_post)).await;
         import(&mut api, json!({"name": "a", "retention": 3650})).await;
-        if is_replacing {
-            let error = api.refused_plan(&json!({"name": "b"})).await;
-            assert!(error.contains("`retention`"), "{error}");
-        } else {
-            api.converges(&json!({"name": "b"})).await;
-        }
+        let error = api.refused_plan(&json!({"name": "b"})).await;
+        assert!(error.contains("may erase a value: `retention`"), "{description}: {error}");
+        api.converges(&json!({"name": "b", "retention": 3650})).await;
+    }
+}
+
+#[tokio::test]
+async fn a_post_that_the_document_shows_to_be_partial_does_not_stop() {
+    let (number, flag) = (json!({"type": "integer"}), json!({"type": "boolean"}));
+    let rights = json!({"type": "object", "properties": {"write": flag}});
+    let plain = json!({"retention": number});
+    let mut requiring_less = updated_by_post(plain.clone(), "");
+    let create = "/paths/~1widgets/post/requestBody/content/application~1json/schema";
+    requiring_less.pointer_mut(create).unwrap()["required"] = json!(["name"]);
+    let update = "/paths/~1widgets~1{id}/post/requestBody/content/application~1json/schema/properties";
+    let properties = requiring_less.pointer_mut(update).unwrap();
+    properties.as_object_mut().unwrap().remove("id");
+    for document in [
+        requiring_less,
+        updated_by_post(plain.clone(), "Parameters that are not provided are left unchanged."),
+        updated_by_post(plain, "Only the fields in the request are changed."),
+        updated_by_post(json!({"retention": number, "clear_name": flag}), ""),
+        updated_by_post(json!({"retention": number, "allow": rights, "deny": rights}), ""),
+    ] {
+        let mut api = api(&document, "", without("retention", partial_post)).await;
+        import(&mut api, json!({"name": "a", "retention": 3650})).await;
+        api.converges(&json!({"name": "b"})).await;
         assert_eq!(api.first()["retention"], 3650);
     }
 }

@@ -1,6 +1,6 @@
 //! Recognises phrases in a property's description: read-only, immutable, unordered, generated or defaulted.
 
-use crate::lexicon::{ordering, secrets, server_values, values};
+use crate::lexicon::{ordering, secrets, server_values, values, writes};
 
 fn mentions(description: &str, phrases: &[&str]) -> bool {
     let text = description.to_ascii_lowercase().replace('\n', " ");
@@ -64,6 +64,14 @@ pub fn says_omission_keeps(sentence: &str) -> bool {
             && mentions(claim, &secrets::KEPT)
             && !mentions(claim, &secrets::NOT_KEPT)
     })
+}
+
+/// Whether a sentence about an update says that of all its properties.
+pub fn says_update_is_partial(sentence: &str) -> bool {
+    let is_general = says_omission_keeps(sentence) && has_word(sentence, &writes::PROPERTIES);
+    let is_denied = has_word(sentence, &["no", "not", "cannot"]);
+    let has_phrase = mentions(sentence, &writes::PARTIAL) && !is_denied;
+    is_general || has_phrase
 }
 
 pub fn is_generated(description: &str) -> bool {

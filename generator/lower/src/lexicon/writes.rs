@@ -1,4 +1,4 @@
-//! Whether a write makes its object or only edits it, and who chooses the object's key.
+//! Whether a write makes its object or only edits it, whether it keeps what it omits, and who chooses the object's key.
 
 use super::{first_sentence, has_phrase, last_word, split};
 use crate::naming::{self, Verb};
@@ -39,6 +39,42 @@ const ASSIGNED: &[&str] = &[
 
 /// Phrases that cancel [`ASSIGNED`].
 const ASSIGNED_HEDGES: &[&str] = &["if ", "unless", "otherwise", " or ", "default"];
+
+/// Phrases of an update that changes only what its request has.
+pub const PARTIAL: [&str; 12] = [
+    "partial update",
+    "partially update",
+    "only the fields",
+    "only fields",
+    "only the properties",
+    "only the parameters",
+    "only the attributes",
+    "only the provided",
+    "only provided",
+    "only the specified",
+    "only the given",
+    "otherwise nothing",
+];
+
+/// Words for all properties of a request.
+pub const PROPERTIES: [&str; 9] = [
+    "anything",
+    "arguments",
+    "attributes",
+    "field",
+    "fields",
+    "parameters",
+    "properties",
+    "settings",
+    "values",
+];
+
+/// The first words of a flag that removes another value.
+pub const UNSETTING: [&str; 5] = ["clear", "never", "no", "remove", "unset"];
+
+/// The first words of two properties that add to a value, and take from it.
+pub const OPPOSITE_EDITS: [(&str, &str); 3] =
+    [("add", "remove"), ("allow", "deny"), ("grant", "revoke")];
 
 /// The verbs of an operation's id and summary, and of the start of its description. An id may just repeat the method.
 fn verbs(operation: &Operation) -> Vec<Verb> {

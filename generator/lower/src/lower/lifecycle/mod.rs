@@ -2,7 +2,7 @@
 //!
 //! | Question | Modules |
 //! | --- | --- |
-//! | How is an update sent? | `update`, `stated_update`, `rename`, `version_field` |
+//! | How is an update sent? | `update`, `stated_update`, `partial_update`, `rename`, `version_field` |
 //! | Which arguments stay out of it? | `create_options` |
 //! | Which requests follow a write? | `then`, `members`, `subpaths`, `switches`, `stated_parameters` |
 //! | When is the object ready? | `wait`, `status`, `lost_status`, `polling`, `task_waits` |
@@ -17,6 +17,7 @@ pub mod hooks;
 mod lock;
 mod lost_status;
 mod members;
+pub mod partial_update;
 pub mod polling;
 mod rename;
 pub mod soft_delete;

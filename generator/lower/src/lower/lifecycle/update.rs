@@ -96,44 +96,6 @@ pub fn limit_properties(shapes: &Shapes, resource: &mut model::Resource) {
     }
 }
 
-/// Records that a full update erases no secret by omitting it. It requires nothing, not even a property without which no
-/// object can be created, so it cannot replace the object.
-pub fn note_kept_secrets(
-    update: Option<&Operation>,
-    shapes: &Shapes,
-    resource: &mut model::Resource,
-) {
-    let (Some(update), Some(call), Some(create), Some(request)) = (
-        update,
-        &resource.operations.update,
-        &shapes.create,
-        &shapes.update,
-    ) else {
-        return;
-    };
-    let attributes = || resource.attributes.values();
-    let requirements = || {
-        attributes().map(|one| {
-            [create, request].map(|body| Some(body.property(&one.request_property())?.required))
-        })
-    };
-    let text = format!("{} {}", update.summary, update.description).to_lowercase();
-    if call.sends_full_object()
-        && attributes()
-            .any(|one| (one.sensitive || one.write_only) && presence::is_optional(one.presence))
-        && requirements().any(|both| both == [Some(true), Some(false)])
-        && requirements().all(|[_, in_update]| in_update != Some(true))
-        && !text.contains("replac")
-    {
-        let because =
-            "the update requires nothing that the create does, so it keeps a secret that it omits";
-        resource.writes.keeps_omitted = true;
-        resource
-            .reasons
-            .push(infer::reason("update.keeps_omitted", because));
-    }
-}
-
 /// For an upsert, makes arguments that are described as create-only force replacement. Create and update share one
 /// schema there, so only descriptions can show this.
 pub fn keep_create_only(operations: &Operations, attributes: &mut AttributeMap) {

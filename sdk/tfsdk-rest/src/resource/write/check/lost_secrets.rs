@@ -6,7 +6,7 @@
 //! PUT /relays/1  {"name": "post"}                        not sent: it may erase `api_key`
 //! ```
 
-use crate::declaration::{Attribute, Body, Method, Operation, Presence};
+use crate::declaration::{Attribute, Body, Operation};
 use crate::failure::{Failure, Observation, Stop, Trait};
 use crate::resource::RestResource;
 use crate::resource::concurrency::shared_object;
@@ -76,7 +76,6 @@ impl History {
             read,
             body,
             view: View::Whole,
-            may_be_partial: may_be_partial(write),
             is_for_object: true,
             carries: &is_in_updates,
             origin: self.origin,
@@ -85,16 +84,6 @@ impl History {
             collections: &[],
         }
     }
-}
-
-/// HTTP does not say that a `POST` replaces anything, and one whose body needs no argument usually sets only what it has.
-fn may_be_partial(write: Write<'_>) -> bool {
-    let is_needed = |attribute: &Attribute| {
-        attribute.presence == Presence::Required
-            && carries_nested(write.operation, &[attribute], Phase::Update)
-    };
-    let mut attributes = write.resource.declaration.attributes.iter();
-    write.operation.method == Method::Post && !attributes.any(is_needed)
 }
 
 fn is_in_updates(chain: &[&Attribute]) -> bool {

@@ -38,8 +38,6 @@ pub(crate) struct Replacement<'a> {
     pub body: &'a Json,
     /// How the server takes the body.
     pub view: View,
-    /// Whether that view is only a precaution, which is taken for secrets alone.
-    pub may_be_partial: bool,
     /// Whether the request stands for all of the object, and not only for the attributes that it `carries`.
     pub is_for_object: bool,
     pub carries: &'a dyn Fn(&[&Attribute]) -> bool,

@@ -86,7 +86,6 @@ impl Search<'_> {
         let is_shown_empty = !attribute.is_never_read()
             && shown.is_some_and(|json| is_empty(&decode_quietly(&Kind::Dynamic, json)));
         is_set_up_by_others
-            && !self.write.may_be_partial
             && chain.iter().any(|outer| !outer.returned)
             && !is_shown_empty
             && !self.has_rival(attribute, chain, object)

@@ -9,7 +9,7 @@ mod imported_settings;
 
 use crate::diagnostic::Sink;
 use crate::lower::context::Subject;
-use crate::lower::lifecycle::{self, update};
+use crate::lower::lifecycle::{self, partial_update};
 use crate::lower::operation::bodies::Bodies;
 use crate::lower::operation::crud::Crud;
 use crate::model::Resource;
@@ -24,5 +24,5 @@ pub fn decide(
     lifecycle::decide(subject, crud, bodies, resource, sink);
     children::leave_alone(subject, crud, resource);
     imported_settings::keep(subject, crud, resource);
-    update::note_kept_secrets(crud.update, &bodies.shapes, resource);
+    partial_update::decide(crud.update, &bodies.shapes, resource);
 }
