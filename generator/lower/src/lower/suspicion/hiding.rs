@@ -6,7 +6,7 @@
 //! declined: {door: [{secret.shown/pin: a GPIO pin}]}     does the same
 //! ```
 
-use super::{Place, as_key_material, by_place, is_open, wording};
+use super::{Place, Suspicion, as_key_material, by_place, copies, is_open, wording};
 use crate::audit::Kind;
 use crate::lower::attribute::address::is_within;
 use crate::lower::context::{Context, Subject};
@@ -31,8 +31,12 @@ const KEYS: [Fact; 5] = [
 pub fn hide_in_resource(subject: Subject<'_>, resource: &mut Resource) {
     let name = subject.proposal.name.as_str();
     let keys = resource.import.clone();
-    let hider = Hider::new(subject.context, &[name], subject.entry, keys);
+    let mut hider = Hider::new(subject.context, &[name], subject.entry, keys);
     hider.apply(name, &mut resource.attributes, None);
+    hider.copies = copies::of_hidden_arguments(&resource.attributes);
+    if !hider.copies.is_empty() {
+        hider.apply(name, &mut resource.attributes, None);
+    }
 }
 
 /// A data source also hides and shows what its `resource` does.
@@ -105,6 +109,8 @@ struct Hider<'a> {
     keys: Vec<String>,
     /// The addresses whose question `secret.shown` the mapping dismisses.
     dismissed: Vec<String>,
+    /// The addresses of the outputs that repeat a hidden argument.
+    copies: Vec<String>,
 }
 
 /// The attributes of a type, or the members of one of them.
@@ -142,6 +148,7 @@ impl<'a> Hider<'a> {
             types: context.relatives.collections().collect(),
             keys,
             dismissed: subjects.map(renamed).collect(),
+            copies: Vec::new(),
         }
     }
 
@@ -217,7 +224,8 @@ impl<'a> Hider<'a> {
         }
         let own = wording::by_wording(place.name, attribute)
             .or_else(|| wording::by_schema(attribute))
-            .or_else(|| as_key_material(place));
+            .or_else(|| as_key_material(place))
+            .or_else(|| self.as_copy(address));
         let suspicion =
             own.or_else(|| by_place(place).filter(|_| !self.is_reference(place.name)))?;
         // One question covers all that their place makes suspect below a top-level attribute.
@@ -232,6 +240,11 @@ impl<'a> Hider<'a> {
                 Fact::SuspectedSecret.because(format!("{evidence}; `sensitive: false` shows it"))
             }
         })
+    }
+
+    fn as_copy(&self, address: &str) -> Option<Suspicion> {
+        let is_copy = self.copies.iter().any(|copy| copy == address);
+        is_copy.then(|| Suspicion::new("it seems to repeat a hidden argument"))
     }
 
     /// Whether `name` is that of a type and of a path parameter, as `warehouse_acme_key` is for `/warehouses/{acme_key}`.
@@ -285,7 +298,7 @@ impl<'a> Hider<'a> {
     /// Whether the object changes alike wherever it appears, and has an identity that no later object can get.
     fn is_reusable(&self, members: &Attributes, object: Object<'_>) -> bool {
         let known = self.context.objects.known.borrow();
-        let mut named = self.keys.iter().chain(&self.dismissed);
+        let mut named = self.keys.iter().chain(&self.dismissed).chain(&self.copies);
         known.has(members)
             && object.in_resource.is_none_or(|other| known.has(other))
             && !named.any(|address| address.starts_with(object.prefix))

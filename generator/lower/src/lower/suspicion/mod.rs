@@ -11,8 +11,10 @@
 //! | Does its name, description or example suggest a secret? | `wording` |
 //! | Is it a private key or a signed token? | `key_material` |
 //! | Does its place often hold a secret? | `free_values` |
+//! | Does it repeat a hidden argument? | `copies` |
 //! | Which of those are hidden? | `hiding` |
 
+mod copies;
 mod free_values;
 mod hiding;
 mod key_material;
