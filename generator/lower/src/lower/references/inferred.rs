@@ -8,6 +8,7 @@
 //! | `cloud.shelf_id` | The same | Yes: it may be another service's |
 
 use super::distant::{Argument, Spellings};
+use super::keys::Keys;
 use super::namesakes::Namesakes;
 use super::nearby::Nearby;
 use super::sites::{Name, Site};
@@ -28,6 +29,7 @@ pub struct Finder<'a> {
     pub provider: &'a Provider,
     nearby: Nearby<'a>,
     spellings: Spellings,
+    keys: Keys<'a>,
     namesakes: Namesakes<'a>,
     type_names: TypeNames<'a>,
     parents: Parents<'a>,
@@ -39,6 +41,7 @@ impl<'a> Finder<'a> {
             provider,
             nearby: Nearby::new(provider),
             spellings: Spellings::new(provider),
+            keys: Keys::new(provider),
             namesakes: Namesakes::new(provider),
             type_names: TypeNames::new(provider),
             parents: Parents::new(provider),
@@ -56,7 +59,8 @@ impl<'a> Finder<'a> {
                 continue;
             }
             let reference = if site.is_argument {
-                self.of_argument(owner, resource, &site)
+                let by_name = self.of_argument(owner, resource, &site);
+                self.or_by_key(by_name, owner, resource, &site)
             } else {
                 self.of_other(owner, &site)
             };
@@ -115,6 +119,26 @@ impl<'a> Finder<'a> {
             tentative: !is_clear || !self.can_supply(target, attribute),
             ..Reference::new(target, evidence)
         })
+    }
+
+    /// The target's key settles what the argument's name leaves open.
+    fn or_by_key(
+        &self,
+        by_name: Option<Reference>,
+        owner: &str,
+        resource: &Resource,
+        site: &Site<'_>,
+    ) -> Option<Reference> {
+        let is_settled = by_name.as_ref().is_some_and(|found| !found.tentative);
+        if is_settled || !may_hold_key(site.attribute) {
+            return by_name;
+        }
+        self.keys
+            .target(owner, resource, site)
+            .filter(|target| self.can_supply(*target, site.attribute))
+            .filter(|(type_name, _)| !self.nearby.is_contradicted(site, &Name::of(site), type_name))
+            .map(|target| Reference::new(target, Evidence::Operations))
+            .or(by_name)
     }
 
     /// Whether nothing gives reason to doubt a target elsewhere in the API.

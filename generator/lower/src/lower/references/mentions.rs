@@ -20,6 +20,8 @@ pub struct Mentions {
     words: BTreeSet<String>,
     /// What the schemas of referenced objects stand for.
     entities: Vec<String>,
+    /// The paths of the reads with a query, which may be those of other types too.
+    reads: BTreeSet<String>,
 }
 
 impl Mentions {
@@ -38,6 +40,9 @@ impl Mentions {
             }
             let entities = schemas::referenced_entities(api, &index, resource);
             mentions.entities.extend(entities);
+            let reads = resource.operations.read.iter();
+            let with_query = reads.filter(|read| !read.query.is_empty());
+            mentions.reads.extend(with_query.map(|read| read.path.clone()));
         }
         mentions
     }
@@ -56,8 +61,9 @@ impl Mentions {
     pub fn may_mean(&self, api: &Api, proposal: &Proposal) -> bool {
         let is_mentioned = |word: &str| self.words.contains(&naming::singular(&fold(word)));
         let ends_in_mention = |index: usize| {
-            let path = api.operations[index].path.trim_end_matches('/');
-            path.rsplit('/').take(2).any(is_mentioned)
+            let path: &str = &api.operations[index].path;
+            let mut last = path.trim_end_matches('/').rsplit('/').take(2);
+            self.reads.contains(path) || last.any(is_mentioned)
         };
         let noun = last_word(&proposal.name);
         proposal.name.split('_').any(is_mentioned)

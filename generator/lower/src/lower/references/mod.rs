@@ -10,12 +10,14 @@
 //! | What do the mapping and the overrides state? | `stated` |
 //! | Which resource has the schema of a referenced object? | `schemas` |
 //! | Which resource does a name suggest? | `nearby`, `distant`, `nouns` |
+//! | Which resource has such a key? | `keys` |
 //! | Does another type fit as well? | `namesakes` |
 //! | What follows from all that evidence? | `inferred` |
 //! | Which types must be lowered to know the references of a few? | `mentions` |
 
 mod distant;
 mod inferred;
+mod keys;
 mod mentions;
 mod namesakes;
 mod nearby;
