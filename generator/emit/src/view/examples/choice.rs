@@ -113,6 +113,7 @@ fn with_wanted<'a>(
     let essential = optional.iter().filter(|(name, one)| {
         key == Some(name)
             && (!is_id(name, one)
+                || noun == *name
                 || name
                     .strip_suffix("_id")
                     .is_some_and(|other| !noun.contains(other)))

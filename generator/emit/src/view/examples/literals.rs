@@ -80,6 +80,11 @@ pub fn realistic(name: &str, noun: &str, attribute: &Attribute, sample: &Sample)
                 .map(|one| fallback_scalar(name, noun, attribute, kind, one));
             Sample::List(elements.collect::<Option<_>>()?)
         }
+        // An open object takes any further property.
+        (_, Kind::Map(kind), _) if attribute.inline && matches!(**kind, Kind::String | Kind::Json) => {
+            let value = typed(&Json::from("production"), kind);
+            Sample::Map(vec![("environment".to_owned(), value)])
+        }
         (_, Kind::Map(kind), _) if **kind == Kind::String => {
             let is_tags = ["labels", "tags", "annotations", "metadata"]
                 .iter()
@@ -306,6 +311,11 @@ pub fn as_key<'n>(name: &'n str, noun: &str) -> &'n str {
     } else {
         name
     }
+}
+
+/// Whether a key is called after its object, as `schedule` and `schedule_id` are in `team_schedule`.
+pub fn is_key_of(name: &str, noun: &str) -> bool {
+    noun.rsplit('_').next() == Some(name.strip_suffix("_id").unwrap_or(name))
 }
 
 /// Whether the argument is the name of the object `noun` itself, and not that of something else.

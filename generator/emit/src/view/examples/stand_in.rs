@@ -37,6 +37,18 @@ pub fn of(name: &str, attribute: &Attribute, sample: &Sample) -> Option<Sample> 
     Some(if passes { better } else { sample.clone() })
 }
 
+/// The same for the key of the object `noun`: `"example-alias"`. An object that the example also declares may have an
+/// argument of this name, whose value would then be taken.
+pub fn of_key(name: &str, noun: &str, attribute: &Attribute, sample: &Sample) -> Option<Sample> {
+    let plain = of(name, attribute, sample)?;
+    let own = scalar(noun, &Sample::Text("example".to_owned()));
+    let is_made_up = plain == scalar(name, &Sample::Text("example".to_owned()));
+    if is_made_up && sample::passes(&own, &attribute.kind, &attribute.validators) {
+        return Some(own);
+    }
+    Some(plain)
+}
+
 /// The document's example is not realistic, so it is a placeholder such as `"string"`. A time is of use nonetheless, and
 /// so is a key that was fitted to its path parameter.
 fn without_placeholder(attribute: &Attribute, sample: &Sample) -> Option<Sample> {

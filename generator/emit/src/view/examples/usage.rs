@@ -400,7 +400,7 @@ impl Configuration<'_> {
             return Sample::Null;
         }
         let is_listed = sample::allowed(attribute).is_some();
-        let is_open = is_listed || !is_known_only_to_user(name, attribute, is_own_key);
+        let is_open = is_listed || !is_known_only_to_user(name, place.noun, attribute, is_own_key);
         let called = if is_own_key {
             literals::as_key(name, place.noun)
         } else {
@@ -417,7 +417,14 @@ impl Configuration<'_> {
             self.lacking.insert(place.address_of(name));
         }
         let sample = sample.filter(|_| is_publishable);
-        if let Some(literal) = sample.and_then(|one| stand_in::of(name, attribute, one)) {
+        let stand_in = sample.and_then(|sample| {
+            if is_own_key {
+                stand_in::of_key(name, place.noun, attribute, sample)
+            } else {
+                stand_in::of(name, attribute, sample)
+            }
+        });
+        if let Some(literal) = stand_in {
             return literal;
         }
         // Objects share the ids that they refer to, but not their own values.
@@ -465,10 +472,11 @@ fn needs_several(attribute: &Attribute) -> bool {
 }
 
 /// Secrets, and the ids and parents that exist before the example does.
-fn is_known_only_to_user(name: &str, attribute: &Attribute, is_own_key: bool) -> bool {
+fn is_known_only_to_user(name: &str, noun: &str, attribute: &Attribute, is_own_key: bool) -> bool {
     let is_documented =
         attribute.kind == Kind::String && literals::is_documented_key(name, attribute);
-    let is_chosen = is_own_key && (name == "id" || is_documented);
+    let is_own_id = attribute.kind == Kind::String && literals::is_key_of(name, noun);
+    let is_chosen = is_own_key && (name == "id" || is_own_id || is_documented);
     let facts = [Fact::FillsParent, Fact::PathParameter, Fact::FillsId];
     let is_in_path = facts.into_iter().any(|fact| attribute.is(fact));
     attribute.sensitive

@@ -4,7 +4,7 @@
 //! | --- | --- |
 //! | `tf-acc-MARKER.example.com.`, `{sink}/hook` | `my-zone.example.com.`, `https://www.example.com/hook` |
 //! | `{unique}.{acme_zone.name}` in the overrides | `example.{acme_zone.name}` |
-//! | A keyword, an amount or an expression: `transit`, `60`, `0 3 * * *` | The same |
+//! | A keyword, an amount or an expression: `transit`, `60`, `86400s`, `0 3 * * *` | The same |
 //! | A secret, an id, the result of a lookup, or what may be the name, host or mailbox of something on this server | Null, which the page shows as a reference or a variable |
 //!
 //! In doubt a value is withheld: a variable costs a reader little.
@@ -146,7 +146,7 @@ impl Publisher<'_> {
 
     fn text(&self, name: &str, attribute: &Attribute, text: &str) -> Option<String> {
         let published = self.without_marker(text);
-        if is_documented(attribute, text) {
+        if is_documented(attribute, text) || is_duration(text) {
             return Some(published);
         }
         if !self.is_harmless_text(name, &published) {
@@ -275,6 +275,13 @@ fn is_documented(attribute: &Attribute, text: &str) -> bool {
     attribute.example == literal
         || attribute.default == literal
         || described.any(|word| word == text)
+}
+
+/// A number with a unit of time, which may have more digits than other public strings.
+fn is_duration(text: &str) -> bool {
+    let number = text.trim_end_matches(char::is_alphabetic);
+    let unit = &text[number.len()..];
+    number.parse::<u32>().is_ok() && ["ms", "s", "m", "h", "d"].contains(&unit)
 }
 
 fn is_keyword_or_expression(name: &str, attribute: &Attribute, text: &str) -> bool {
