@@ -79,7 +79,7 @@ async fn a_duplicate_suggests_the_import_and_no_report() {
         (
             409,
             json!({"message": "Sorry, that already exists"}),
-            "Choose other values, or import the existing object with an ID of the format `<id>`.",
+            "Choose another `name`, or import the existing object with an ID of the format `<id>`.",
         ),
     ] {
         let errors = errors(&with_doors(), json!({}), json!({"name": "a"}), status, body).await;
@@ -137,4 +137,37 @@ async fn a_404_that_quotes_an_id_is_reported_at_its_argument() {
     let body = json!({"message": "No such credential: GK31c2"});
     let errors = errors(&document, json!({}), config, 404, body).await;
     assert_eq!(errors[0].path, "key_id");
+}
+
+#[tokio::test]
+async fn a_conflict_without_a_property_is_reported_at_the_key() {
+    let text = json!({"type": "string"});
+    let document = document("put", json!({"motto": text, "slug": text}));
+    for (config, path) in [
+        (json!({"name": "a", "motto": "b"}), "name"),
+        (json!({"name": "a", "slug": "b"}), ""),
+    ] {
+        let body = json!({"message": "Conflict"});
+        let errors = errors(&document, json!({}), config, 409, body).await;
+        assert_eq!(errors[0].path, path);
+        assert!(errors[0].detail.contains("import it"), "{}", errors[0]);
+    }
+}
+
+#[tokio::test]
+async fn an_id_that_the_read_before_a_create_rejects_is_to_be_corrected() {
+    let mut document = document("put", json!({}));
+    document["paths"].as_object_mut().unwrap().remove("/widgets");
+    let mapping = "resources: {widget: {create: 'PUT /widgets/{id}', read: 'GET /widgets/{id}', \
+        update: 'PUT /widgets/{id}', delete: 'DELETE /widgets/{id}', attributes: {id: {required: true}}}}";
+    for (status_if_missing, is_about_id) in [(404, true), (400, false)] {
+        let mut api = api(&document, mapping, move |_, line, _| {
+            let status = if line.contains("Bad") { 400 } else { status_if_missing };
+            (status, json!({"message": "refused"}))
+        })
+        .await;
+        let error = api.fails(&json!({"id": "Bad", "name": "a"})).await;
+        assert_eq!(error.contains("Correct `id`"), is_about_id, "{error}");
+        assert_eq!(error.contains("gone:"), !is_about_id, "{error}");
+    }
 }

@@ -209,6 +209,15 @@ async fn check_configured_id(
     if !may_overwrite || shows_free_id(declaration, exchange, plan, &failure).await {
         return Ok(Before::Unknown);
     }
+    if let Some(name) = identity::own_id(declaration)
+        && Box::pin(rejects_id(declaration, exchange, plan, &failure)).await
+    {
+        return Err(failure
+            .preceded_by(&format!("The API rejected `{name}`."))
+            .and("Nothing was created.")
+            .or_advise(&format!("Correct `{name}` in the configuration."))
+            .at_address(name));
+    }
     let failure = failure.and(
         "Nothing was created, because the provider could not check whether the request would overwrite an existing \
          object.",
@@ -224,6 +233,22 @@ async fn check_configured_id(
             false => failure,
         },
     )
+}
+
+/// Whether the read's `failure` is about the configured id, since the API responds otherwise for a missing object.
+async fn rejects_id(
+    declaration: &'static Resource,
+    exchange: &Exchange<'_>,
+    plan: &Value,
+    failure: &Failure,
+) -> bool {
+    if !failure.is_invalid_request() {
+        return false;
+    }
+    match occupant::read_made_up_id(declaration, exchange, plan).await {
+        Ok(_) => true,
+        Err(missing) => missing.is_forbidden() || missing.rejection().reports_absence(),
+    }
 }
 
 /// Whether the read's `failure` is how the API reports a missing object.

@@ -65,8 +65,18 @@ pub(crate) async fn finds_any_id(
     exchange: &Exchange<'_>,
     known: &Value,
 ) -> bool {
+    let found = read_made_up_id(declaration, exchange, known).await;
+    matches!(found, Ok(Some(_)))
+}
+
+/// Reads a sibling of `known` that cannot exist.
+pub(crate) async fn read_made_up_id(
+    declaration: &'static Resource,
+    exchange: &Exchange<'_>,
+    known: &Value,
+) -> Result<Option<Decoded>, Failure> {
     let Some(name) = identity::own_id(declaration) else {
-        return false;
+        return Ok(None);
     };
     let made_up_id = match look_up(known, name) {
         Some(Value::Number(_)) => Value::from(2_147_483_629_i64),
@@ -74,10 +84,7 @@ pub(crate) async fn finds_any_id(
     };
     let mut probe = known.clone();
     put(&mut probe, name, made_up_id);
-    matches!(
-        read::fetch(declaration, exchange, &probe).await,
-        Ok(Some(_))
-    )
+    read::fetch(declaration, exchange, &probe).await
 }
 
 /// Whether objects have a key of their own, unlike singletons and a fixed set of settings.
