@@ -157,12 +157,19 @@ async fn a_conflict_without_a_property_is_reported_at_the_key() {
 #[tokio::test]
 async fn an_id_that_the_read_before_a_create_rejects_is_to_be_corrected() {
     let mut document = document("put", json!({}));
-    document["paths"].as_object_mut().unwrap().remove("/widgets");
+    document["paths"]
+        .as_object_mut()
+        .unwrap()
+        .remove("/widgets");
     let mapping = "resources: {widget: {create: 'PUT /widgets/{id}', read: 'GET /widgets/{id}', \
         update: 'PUT /widgets/{id}', delete: 'DELETE /widgets/{id}', attributes: {id: {required: true}}}}";
     for (status_if_missing, is_about_id) in [(404, true), (400, false)] {
         let mut api = api(&document, mapping, move |_, line, _| {
-            let status = if line.contains("Bad") { 400 } else { status_if_missing };
+            let status = if line.contains("Bad") {
+                400
+            } else {
+                status_if_missing
+            };
             (status, json!({"message": "refused"}))
         })
         .await;

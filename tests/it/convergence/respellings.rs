@@ -230,9 +230,7 @@ async fn only_the_same_letters_spare_an_imported_object_its_replacement() {
         let config = with(&sent);
         assert_eq!(api.plan(&config).await.action, action, "{sent}");
         if action == Action::Update {
-            let warning = api.apply(&config).await;
-            assert_eq!(warning.contains("cannot prove"), sent.is_string(), "{sent}");
-            api.plan(&config).await.expect_empty();
+            api.converges(&config).await;
         }
     }
 }

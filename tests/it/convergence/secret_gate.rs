@@ -78,24 +78,28 @@ async fn the_mask_of_an_ignored_secret_is_not_sent() {
 }
 
 #[tokio::test]
-async fn a_secret_that_an_expression_adds_or_drops_is_named() {
-    for (method, source, password, wanted) in [
-        ("patch", ".login = {name, password}", "first", "has rotated"),
-        ("patch", ".proof = $plan.password", "first", "has rotated"),
-        ("patch", "{name}", "second", "was not sent"),
+async fn a_secret_that_an_expression_adds_is_sent_as_configured() {
+    for (source, pointer) in [
+        (".login = {name, password}", "/login/password"),
+        (".proof = $plan.password", "/proof"),
     ] {
-        let mut api = updating(method, source).await;
-        api.converges(&json!({"name": "a", "password": "first"}))
-            .await;
-        let (Ok(warning) | Err(warning)) = api
-            .try_apply(&json!({"name": "b", "password": password}))
-            .await;
-        assert_eq!(api.first()["password"], "first");
-        assert!(
-            warning.contains("`password`") && warning.contains(wanted),
-            "{source}: {warning}"
-        );
+        let mut api = updating("patch", source).await;
+        for name in ["a", "b"] {
+            api.converges(&json!({"name": name, "password": "first"}))
+                .await;
+        }
+        assert_eq!(api.first().pointer(pointer), Some(&json!("first")));
     }
+}
+
+#[tokio::test]
+async fn a_secret_that_an_expression_drops_is_named() {
+    let mut api = updating("patch", "{name}").await;
+    api.converges(&json!({"name": "a", "password": "first"}))
+        .await;
+    let error = api.fails(&json!({"name": "b", "password": "second"})).await;
+    assert_eq!(api.first()["password"], "first");
+    assert!(error.contains("`password` was not sent"), "{error}");
     let mut api = updating("put", "{name}").await;
     let config = |name| json!({"name": name, "password": "first"});
     api.converges(&config("a")).await;

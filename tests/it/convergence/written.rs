@@ -166,8 +166,12 @@ async fn a_post_that_may_replace_stops_for_an_unread_value() {
         let mut api = api(&document, "", without("retention", replacing_post)).await;
         import(&mut api, json!({"name": "a", "retention": 3650})).await;
         let error = api.refused_plan(&json!({"name": "b"})).await;
-        assert!(error.contains("may erase a value: `retention`"), "{description}: {error}");
-        api.converges(&json!({"name": "b", "retention": 3650})).await;
+        assert!(
+            error.contains("may erase a value: `retention`"),
+            "{description}: {error}"
+        );
+        api.converges(&json!({"name": "b", "retention": 3650}))
+            .await;
     }
 }
 
@@ -179,15 +183,22 @@ async fn a_post_that_the_document_shows_to_be_partial_does_not_stop() {
     let mut requiring_less = updated_by_post(plain.clone(), "");
     let create = "/paths/~1widgets/post/requestBody/content/application~1json/schema";
     requiring_less.pointer_mut(create).unwrap()["required"] = json!(["name"]);
-    let update = "/paths/~1widgets~1{id}/post/requestBody/content/application~1json/schema/properties";
+    let update =
+        "/paths/~1widgets~1{id}/post/requestBody/content/application~1json/schema/properties";
     let properties = requiring_less.pointer_mut(update).unwrap();
     properties.as_object_mut().unwrap().remove("id");
     for document in [
         requiring_less,
-        updated_by_post(plain.clone(), "Parameters that are not provided are left unchanged."),
+        updated_by_post(
+            plain.clone(),
+            "Parameters that are not provided are left unchanged.",
+        ),
         updated_by_post(plain, "Only the fields in the request are changed."),
         updated_by_post(json!({"retention": number, "clear_name": flag}), ""),
-        updated_by_post(json!({"retention": number, "allow": rights, "deny": rights}), ""),
+        updated_by_post(
+            json!({"retention": number, "allow": rights, "deny": rights}),
+            "",
+        ),
     ] {
         let mut api = api(&document, "", without("retention", partial_post)).await;
         import(&mut api, json!({"name": "a", "retention": 3650})).await;

@@ -81,7 +81,9 @@ pub fn realistic(name: &str, noun: &str, attribute: &Attribute, sample: &Sample)
             Sample::List(elements.collect::<Option<_>>()?)
         }
         // An open object takes any further property.
-        (_, Kind::Map(kind), _) if attribute.inline && matches!(**kind, Kind::String | Kind::Json) => {
+        (_, Kind::Map(kind), _)
+            if attribute.inline && matches!(**kind, Kind::String | Kind::Json) =>
+        {
             let value = typed(&Json::from("production"), kind);
             Sample::Map(vec![("environment".to_owned(), value)])
         }

@@ -132,7 +132,10 @@ fn unsets((name, flag): (&str, &Attribute), (other_name, other): (&str, &Attribu
 }
 
 /// As `remove_tags` is of `add_tags`. A list of what is denied may be a stored value, so `deny` counts only as an object.
-fn is_opposite((name, removal): (&str, &Attribute), (other_name, other): (&str, &Attribute)) -> bool {
+fn is_opposite(
+    (name, removal): (&str, &Attribute),
+    (other_name, other): (&str, &Attribute),
+) -> bool {
     let (verb, noun) = name.split_once('_').unwrap_or((name, ""));
     let (other_verb, other_noun) = other_name.split_once('_').unwrap_or((other_name, ""));
     let is_edit = verb != "deny" || matches!(removal.kind, Kind::Object(_));

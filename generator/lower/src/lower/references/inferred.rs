@@ -136,7 +136,11 @@ impl<'a> Finder<'a> {
         self.keys
             .target(owner, resource, site)
             .filter(|target| self.can_supply(*target, site.attribute))
-            .filter(|(type_name, _)| !self.nearby.is_contradicted(site, &Name::of(site), type_name))
+            .filter(|(type_name, _)| {
+                !self
+                    .nearby
+                    .is_contradicted(site, &Name::of(site), type_name)
+            })
             .map(|target| Reference::new(target, Evidence::Operations))
             .or(by_name)
     }

@@ -57,7 +57,9 @@ impl<'a> Keys<'a> {
     pub fn target(&self, owner: &str, resource: &Resource, site: &Site<'_>) -> Option<Target<'a>> {
         let mut found = self.scopes.get(site.name()).copied();
         if found.is_none() && site.is_top_level() {
-            found = self.by_read(resource, site).or_else(|| self.by_property(site));
+            found = self
+                .by_read(resource, site)
+                .or_else(|| self.by_property(site));
         }
         let (type_name, key) = found?;
         (type_name != owner).then_some((type_name, key))

@@ -42,7 +42,9 @@ impl Mentions {
             mentions.entities.extend(entities);
             let reads = resource.operations.read.iter();
             let with_query = reads.filter(|read| !read.query.is_empty());
-            mentions.reads.extend(with_query.map(|read| read.path.clone()));
+            mentions
+                .reads
+                .extend(with_query.map(|read| read.path.clone()));
         }
         mentions
     }

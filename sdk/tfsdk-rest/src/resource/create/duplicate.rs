@@ -83,7 +83,11 @@ fn key_argument(declaration: &'static Resource, config: &Value) -> Option<String
 /// The addresses of the configured strings that are no secrets. Those in an object such as `spec` count only if the top
 /// level has none.
 fn configured_strings(attributes: &'static [Attribute], config: &Value) -> Vec<String> {
-    let shown = || attributes.iter().filter(|attribute| !may_be_secret(attribute));
+    let shown = || {
+        attributes
+            .iter()
+            .filter(|attribute| !may_be_secret(attribute))
+    };
     let own: Vec<_> = shown()
         .filter(|attribute| member(config, attribute.name).as_str().is_some())
         .map(|attribute| attribute.name.to_owned())
@@ -95,7 +99,11 @@ fn configured_strings(attributes: &'static [Attribute], config: &Value) -> Vec<S
     for attribute in shown() {
         if let Kind::Object(members) = attribute.kind {
             let inner = configured_strings(members, member(config, attribute.name));
-            nested.extend(inner.iter().map(|name| format!("{}.{name}", attribute.name)));
+            nested.extend(
+                inner
+                    .iter()
+                    .map(|name| format!("{}.{name}", attribute.name)),
+            );
         }
     }
     nested

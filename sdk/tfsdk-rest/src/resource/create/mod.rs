@@ -214,11 +214,15 @@ async fn accepted_or_adopted(
             {
                 return Ok(None);
             }
-            Err(duplicate::with_import_advice(resource.declaration, request.config, failure))
+            Err(duplicate::with_import_advice(
+                resource.declaration,
+                request.config,
+                failure,
+            ))
         }
-        Reply::Refused(failure, Refusal::Other | Refusal::Stale) => {
-            Err(duplicate::with_import_advice(resource.declaration, request.config, failure))
-        }
+        Reply::Refused(failure, Refusal::Other | Refusal::Stale) => Err(
+            duplicate::with_import_advice(resource.declaration, request.config, failure),
+        ),
         Reply::Gone(failure) => Err(exchange.at_missing_parent(create, failure)),
         reply => reply.accepted().map(Some),
     }

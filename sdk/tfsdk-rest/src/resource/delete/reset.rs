@@ -107,7 +107,7 @@ pub(super) async fn reset(
             diagnostics,
         );
     }
-    resent_secrets::warn_of_resent_secrets(resource, exchange, diagnostics);
+    resent_secrets::log_resent_secrets(exchange);
     erased::report_erased(resource, exchange, prior, decision, diagnostics).await;
     Ok(())
 }

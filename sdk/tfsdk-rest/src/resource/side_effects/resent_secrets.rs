@@ -5,51 +5,34 @@
 //! | --- | --- |
 //! | The server resets `note`, and the mask of `password` is gone too | The repair restores it |
 //! | The server resets `note`, and no read shows `password` | The apply fails, and the next plan sends it |
-//! | An expression builds another value of a partial body from it | The apply warns |
+//! | An expression builds another value of a partial body from it | Is sent, with a line in the log |
 
 use crate::client::observe::Adaptation;
 use crate::declaration::{Attribute, Resource};
 use crate::exchange::Exchange;
-use crate::failure::{Failure, Observation, Trait, Warning};
+use crate::failure::{Failure, Observation, Trait};
 use crate::resource::RestResource;
 use crate::resource::state::settle::Written;
 use crate::resource::update::verify;
-use crate::value::secrets::{mask, may_be_secret};
+use crate::value::secrets::may_be_secret;
 use crate::value::{is_empty, member, nothing, places};
 use crate::wire::request::{Decision, Phase, carries_nested, is_secret};
 use crate::wire::response;
 use std::collections::BTreeSet;
-use tfsdk::{Diagnostics, Value};
+use tfsdk::Value;
 
-/// Warns of the unchanged secrets that an expression in the mapping has added to a body.
-pub(crate) fn warn_of_resent_secrets(
-    resource: &RestResource,
-    exchange: &Exchange<'_>,
-    diagnostics: &mut Diagnostics,
-) {
+/// Logs the unchanged secrets that an expression in the mapping has added to a body. As in a full update, the request has
+/// what users have configured, and nothing shows that the object had another value.
+pub(crate) fn log_resent_secrets(exchange: &Exchange<'_>) {
     let entries = exchange.ledger().entries().to_vec();
-    let added = entries
+    let added: BTreeSet<_> = entries
         .iter()
-        .flat_map(|entry| &entry.decision.rewritten.added);
-    for address in BTreeSet::from_iter(added) {
-        // A refresh would have noticed the rotation of a secret that responses have.
-        let shown = returned_at(resource.declaration, exchange, address);
-        if shown
-            .iter()
-            .filter_map(Value::as_str)
-            .any(|text| !mask::stands_in("secret", text))
-        {
-            continue;
-        }
-        let detail = format!(
-            "The plan did not change `{address}`, but an expression in the provider's mapping put the value that \
-             Terraform knows into the request. If someone has rotated the secret outside Terraform, set it again there."
-        );
-        Warning::PlannedLoss.report(
-            format!("The update sent an unchanged secret again: `{address}`"),
-            detail,
-            diagnostics,
-        );
+        .flat_map(|entry| &entry.decision.rewritten.added)
+        .collect();
+    for address in added {
+        exchange.log(&format!(
+            "an expression has sent the unchanged `{address}` again"
+        ));
     }
 }
 

@@ -5,7 +5,7 @@
 //! | --- | --- |
 //! | Another value than the planned one, even a similar one, or still has a removed one, even as a mask | An error |
 //! | No property for a value that it has never shown, a value of another type, or further elements | A warning |
-//! | Another computed value, someone else's change, its own order, or further keys | A line in the log |
+//! | Another computed value, someone else's change, its own order, further keys, or its own spelling of an imported create-only value | A line in the log |
 //!
 //! ```text
 //! Error: The API did not store a value as planned
@@ -58,9 +58,8 @@ pub(super) fn outcome(
         return Outcome::Warning(Warning::Waived);
     }
     match difference.significance {
-        Significance::Harmless => Outcome::Silence,
+        Significance::Harmless | Significance::Unsendable => Outcome::Silence,
         Significance::Addition => Outcome::Warning(Warning::AddedElements),
-        Significance::Unsendable => Outcome::Warning(Warning::StateOnly),
         Significance::Contradiction if is_kept_change_of_others(written, difference, stored) => {
             Outcome::Silence
         }

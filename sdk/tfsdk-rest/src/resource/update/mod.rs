@@ -150,7 +150,7 @@ pub(super) async fn update_locked(
         &mut response.state,
         &mut response.diagnostics,
     );
-    resent_secrets::warn_of_resent_secrets(resource, exchange, &mut response.diagnostics);
+    resent_secrets::log_resent_secrets(exchange);
     if let Err(failure) = outcome {
         return Err(failed::complete_state(update, &members, failure, response).await);
     }
