@@ -30,15 +30,20 @@ shell_scripts() {
   grep -rlIE --exclude-dir={.git,target} --exclude=*.{md,rs,hbs} '^(#!.*[/ ](ba)?sh$|# shellcheck shell=)' .
 }
 
+python_scripts() {
+  grep -rlIE --exclude-dir={.git,target} --exclude=*.{md,rs,hbs,py} '^#!.*python' .
+}
+
 part_format() {
-  local scripts python=(scripts/book scripts/check/local-lines scripts/check/upgrade scripts/check/released-locks scripts/measure/package .ci/cross/lifecycle)
+  local scripts python typed=(scripts/book scripts/check/local-lines scripts/check/upgrade scripts/check/released-locks scripts/measure/package .ci/cross/lifecycle)
   needs programs
   mapfile -t scripts < <(shell_scripts)
+  mapfile -t python < <(python_scripts)
   check "rustfmt" cargo fmt --all --check
   check "shellcheck" shellcheck --external-sources "${scripts[@]}"
   check "actionlint" actionlint .github/workflows/*
-  check "ruff" ruff check --no-cache "${python[@]}"
-  check "mypy" mypy --strict --scripts-are-modules --cache-dir=/dev/null "${python[@]}"
+  check "ruff" ruff check --no-cache . "${python[@]}"
+  check "mypy" mypy --strict --scripts-are-modules --cache-dir=/dev/null "${typed[@]}"
 }
 
 sdk_documentation() {

@@ -156,6 +156,7 @@ fn error_codes(sink: &Sink) -> String {
 }
 
 fn assert_expected(rows: &[String]) {
+    assert!(!rows.is_empty(), "no document was found; check CORPUS");
     let file = build::root().join("tests/it/real_documents/expected.tsv");
     if std::env::var_os("UPDATE").is_some() {
         std::fs::write(&file, rows.join("\n") + "\n").expect("expected.tsv");

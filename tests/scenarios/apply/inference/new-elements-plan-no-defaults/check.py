@@ -12,11 +12,11 @@ def api(request):
     return 201 if request.method == "POST" else 200, routine
 
 
-steps = ", ".join('{ title = "step %d" }' % number for number in range(20))
+steps = ", ".join(f'{{ title = "step {number}" }}' for number in range(20))
 
 with Case(__file__) as case:
     case.serve(api)
-    output = case.apply('resource "acme_routine" "r" {\n name = "a"\n steps = [%s]\n}' % steps).stdout
+    output = case.apply(f'resource "acme_routine" "r" {{\n name = "a"\n steps = [{steps}]\n}}').stdout
     plan = output[output.index("  + resource"):output.index("Plan:")].strip().splitlines()
     unknown = {line.split()[1] for line in plan if "(known after apply)" in line}
     assert unknown == {"id"} and len(plan) == 6 + 20 * 4, (len(plan), unknown)
