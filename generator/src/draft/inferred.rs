@@ -5,8 +5,10 @@ use super::Draft;
 use super::node::Node;
 use crate::infer;
 use crate::report::{Analysis, Coverage, Status};
+use crate::source::from_yaml;
 use crate::source::quote::scalar;
-use gen_review::findings::would_orphan;
+use gen_review::findings::{of_provider, would_orphan};
+use serde_json::Value as Json;
 use std::collections::BTreeMap;
 
 pub fn resources(draft: &mut Draft, analysis: &Analysis) {
@@ -34,6 +36,27 @@ pub fn resources(draft: &mut Draft, analysis: &Analysis) {
             let entry = resources.entry(name).suggested();
             entry.annotate(because).text(&candidate.at);
         }
+    }
+}
+
+/// Adds the lines about the provider's credentials that the document itself gives, such as the prefix of a key.
+pub fn credentials(root: &mut Node, analysis: &Analysis) {
+    let questions = of_provider(analysis);
+    let lines = questions.iter().flat_map(|question| &question.repair);
+    for line in lines.filter_map(|line| from_yaml::<Json>(line).ok()) {
+        merge(root, &line);
+    }
+}
+
+fn merge(node: &mut Node, value: &Json) {
+    match value {
+        Json::Object(members) => {
+            for (key, member) in members {
+                merge(node.entry(key), member);
+            }
+        }
+        Json::String(text) => node.text(text),
+        other => node.raw(&other.to_string()),
     }
 }
 

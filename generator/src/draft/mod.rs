@@ -72,7 +72,10 @@ impl Draft {
             .suggested()
             .text(&format!("your-namespace/{}", analysis.model.name));
         match origin {
-            Origin::Inference => inferred::resources(self, analysis),
+            Origin::Inference => {
+                inferred::credentials(&mut self.root, analysis);
+                inferred::resources(self, analysis);
+            }
             Origin::HashiCorp(config) => hashicorp::import(self, analysis, config),
             Origin::Speakeasy => speakeasy::import(self, analysis),
             Origin::Dikhan => dikhan::import(self, analysis),

@@ -46,6 +46,14 @@ pub use {property_path::PropertyPath, template::Template};
 /// lifecycle tests set it, because the mock does not know the old provider's requests.
 pub const WITHOUT_OLD_PROVIDER: &str = "TFSDK_WITHOUT_OLD_PROVIDER";
 
+/// The lists of a Kubernetes-style object to which controllers add. The provider manages only their configured elements.
+#[doc(hidden)]
+pub const LISTS_OF_CONTROLLERS: [&str; 3] = [
+    "finalizers",
+    "metadata.finalizers",
+    "metadata.owner_references",
+];
+
 /// Whether `word` is in a space-separated list.
 #[doc(hidden)]
 pub fn is_listed(word: &str, list: &str) -> bool {

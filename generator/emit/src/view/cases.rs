@@ -161,6 +161,10 @@ fn case(resource: &Resource) -> Case {
         .chain(resource.versions.values())
         .cloned()
         .collect();
+    let of_controllers = tfsdk_conventions::LISTS_OF_CONTROLLERS.into_iter();
+    let of_controllers =
+        of_controllers.filter(|address| resource.attributes.find(address).is_some());
+    unreadable.extend(of_controllers.map(str::to_owned));
     collect_unreturned(
         &resource.attributes,
         &case.create.clone().into(),

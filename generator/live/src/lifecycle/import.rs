@@ -152,7 +152,8 @@ impl Lifecycle<'_> {
             .resource
             .owns_listed
             .iter()
-            .any(|own| own == name);
+            .any(|own| own == name)
+            || tfsdk_conventions::LISTS_OF_CONTROLLERS.contains(&name);
         let is_marked = |value: &Json| body::mentions(value, &self.subject.marker);
         let is_respelled = before.is_string()
             && !body::is_empty(before)

@@ -6,7 +6,8 @@ use super::evidence::rest_path;
 use super::paths::Paths;
 use super::request_fields::RequestFields;
 use super::{
-    Form, Proposal, bulk, create, key, names, parameters, path, path_template, settings, wording,
+    Form, Proposal, bulk, create, fixed_segments, key, names, parameters, path, path_template,
+    settings, wording,
 };
 use crate::lexicon::nouns;
 use crate::model::{Confidence, Doubt, Fact};
@@ -14,6 +15,7 @@ use crate::naming;
 use crate::openapi::{Api, Method};
 use std::cell::LazyCell;
 use std::collections::{BTreeMap, HashSet};
+use tfsdk_conventions::is_listed;
 
 /// With this many objects that can be deleted, a missing delete is by design and not an omission.
 const MANY_DELETES: usize = 8;
@@ -76,6 +78,14 @@ pub fn names_event(noun: &str) -> bool {
     nouns::OCCURRENCES.contains(&noun) || nouns::JOBS.contains(&noun)
 }
 
+/// `POST /debug/peers` beside `/peers/{id}`.
+pub fn is_for_tests(create: &str, item: &str) -> bool {
+    let of_item = fixed_segments(item);
+    fixed_segments(create).iter().any(|segment| {
+        is_listed(&naming::fold(segment), nouns::FOR_TESTS) && !of_item.contains(segment)
+    })
+}
+
 pub fn is_candidate(proposal: &Proposal) -> bool {
     Confidence::despite(&proposal.doubts) == Confidence::Low
 }
@@ -89,6 +99,8 @@ impl Document<'_> {
             ("create.event", "records an event or starts a job")
         } else if self.is_action(proposal, index) {
             ("create.action", "is described as an action, not a create")
+        } else if is_for_tests(&create.path, path(self.api, proposal)) {
+            ("create.debug", "is meant for debugging or tests")
         } else if self.is_record(proposal) {
             (
                 "create.record",

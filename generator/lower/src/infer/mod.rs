@@ -76,6 +76,7 @@ pub(crate) mod whole_set;
 pub(crate) mod wording;
 
 pub use actions::actions;
+pub(crate) use candidates::is_for_tests;
 pub(crate) use create::names_owner;
 pub use envelope::{
     Inside, elements, elements_of_part, inside, is_mask, payload, possible, unwrap, unwrap_part,

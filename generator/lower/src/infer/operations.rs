@@ -1,7 +1,7 @@
 //! Builds a [`Proposal`] from the operations at one REST path, choosing the read, update, delete and list by score. The
 //! path is an item (`/pets/{id}`), a singleton (`/settings`) or a read-only collection.
 
-use super::evidence::fields::is_same_key;
+use super::evidence::fields::{self, Input, is_same_key};
 use super::paths::{Around, Group};
 use super::request_fields::{RequestFields, takes_object};
 use super::score::{self, Scored};
@@ -76,6 +76,12 @@ pub fn singleton(api: &Api, group: &Group, has_items: bool) -> Option<Proposal> 
     if adds || has_items && lists_objects(api, read) {
         return None;
     }
+    let mut all_writes = [post, put, patch].into_iter().flatten();
+    if let Some(delete) = at(Method::Delete)
+        && all_writes.any(|write| writes_one_element(api, read, write, delete))
+    {
+        return None;
+    }
     let mut reasons = vec![reason(
         "singleton",
         "one object is read and written at a fixed path",
@@ -111,6 +117,21 @@ pub fn singleton(api: &Api, group: &Group, has_items: bool) -> Option<Proposal> 
         reasons,
         ..Proposal::default()
     })
+}
+
+/// Whether the read returns a list, of which the write and the delete both name one element, as by a `userId`.
+fn writes_one_element(api: &Api, read: usize, write: usize, delete: usize) -> bool {
+    let operation = &api.operations[read];
+    let returned = create::returned(api, operation, &operation.path);
+    let taken = fields::inputs(api, &api.operations[write]);
+    let names_element = |input: &Input| {
+        input.is_scalar
+            && taken.iter().any(|other| other.name == input.name)
+            && !returned.contains(&input.name)
+            && operation.parameter(&input.name).is_none()
+    };
+    let of_delete = fields::inputs(api, &api.operations[delete]);
+    lists_objects(api, read) && of_delete.iter().any(names_element)
 }
 
 /// Whether the read returns most of what the POST takes, which neither a list nor a search does.

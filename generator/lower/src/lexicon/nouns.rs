@@ -45,6 +45,9 @@ pub const JOBS: [&str; 12] = [
     "task",
 ];
 
+/// Folded segments below which an API has its operations for debugging and tests.
+pub const FOR_TESTS: &str = "debug dev mock sandbox simulate simulation test testhelpers testing";
+
 /// Properties of the record of an event or a job.
 pub const EVENT_FIELDS: [&str; 4] = ["status", "state", "phase", "timestamp"];
 

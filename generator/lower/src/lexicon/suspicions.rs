@@ -42,6 +42,30 @@ pub const OTHER_KEYS: &str = "attribute cache display event field foreign group 
 pub const CONNECTIONS: &str =
     "amqp connection database db jdbc mongo postgres presigned redis sas slack trigger webhook";
 
+/// Words before a `code` with which its holder joins or logs in.
+pub const ADMITTING_CODES: &str = "activation auth authorization backup bootstrap claim enrollment enrolment \
+    invitation invite join joining login mfa otp pairing provisioning recovery registration reset setup signup totp \
+    unlock verification";
+
+/// Words before a URL that has such a code.
+pub const ADMITTING_URLS: &str = "activation claim enrollment enrolment invitation invite join magic mfa otp otpauth \
+    pairing provisioning reset signed totp";
+
+/// Endings of the name of a file of credentials, before its encoding.
+pub const CREDENTIAL_FILES: &[&str] = &[
+    "auth",
+    "credential",
+    "credentials",
+    "docker_config",
+    "key_file",
+    "keyfile",
+    "kubeconfig",
+    "service_account",
+];
+
+/// Words in the name of a type whose keys are public, or only names.
+pub const PUBLIC_KEYS: &str = "deploy dkim dns dnssec gpg host pgp translation";
+
 /// Signs in a description that a free-form object holds credentials.
 pub const CREDENTIALS: &[&str] = &["credential", "password", "secret", "sensitive"];
 

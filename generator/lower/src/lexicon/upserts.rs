@@ -60,3 +60,16 @@ pub const TAKEN: &str = "taken used use present created registered";
 
 /// Words that negate such a report.
 pub const TAKEN_NEGATIONS: &str = "not no t non";
+
+/// Phrases after which a sentence names the values by which an upsert finds its object.
+pub const BEFORE_KEYS: [&str; 9] = [
+    "identified by ",
+    "keyed by ",
+    "keyed on ",
+    "matched by ",
+    "matched on ",
+    "the same ",
+    "unique by ",
+    "upserted by ",
+    "upserted on ",
+];

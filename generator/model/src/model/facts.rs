@@ -241,6 +241,7 @@ impl Topic {
     pub const PRESENCE: Self = Self("presence");
     pub const REMOVAL: Self = Self("removal");
     pub const REPLACE: Self = Self("replace");
+    pub const RETURNED: Self = Self("returned");
     pub const SENT: Self = Self("sent");
 
     pub fn has_rule(self, rule: &str) -> bool {

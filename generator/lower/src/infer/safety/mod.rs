@@ -10,7 +10,7 @@ mod upsert;
 pub use collection::changes_existing;
 pub(crate) use intent::{is_search, links};
 pub use upsert::{client_errors, is_described_as_upsert};
-pub(crate) use upsert::{only_creates, refuses_key};
+pub(crate) use upsert::{only_creates, refuses_key, upserts_by_values};
 
 use super::{Form, Proposal, line};
 use crate::model::{Confidence, Doubt, Fact, Topic};

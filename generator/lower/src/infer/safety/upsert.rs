@@ -1,10 +1,10 @@
 //! Decides whether a create is an upsert, which may be sent again for an existing object and so can serve as the
 //! update. This matters because a resource without an update is replaced on every change.
 
-use crate::infer::evidence::fields::{self, Object};
+use crate::infer::evidence::fields::{self, Input, Object};
 use crate::infer::evidence::meaning::Meaning;
 use crate::infer::{self, Form, Proposal, wording};
-use crate::lexicon::upserts;
+use crate::lexicon::{upserts, writes};
 use crate::model::Topic;
 use crate::naming::{Verb, verbs};
 use crate::openapi::{Api, Method, Operation};
@@ -38,10 +38,14 @@ pub(super) fn correct_update(api: &Api, proposal: &mut Proposal) {
             && count(create) > 2
             && update.path.starts_with(&format!("{}/", item.path))
     };
+    let finds_object = || {
+        body_identifies_object(api, create, item, &proposal.noun)
+            || upserts_by_values(api, create, item, &proposal.noun)
+    };
     if at(proposal.update).is_none_or(sets_part)
         && proposal.form == Form::Item
         && upserts(create)
-        && body_identifies_object(api, create, item, &proposal.noun)
+        && finds_object()
         && !refuses_key(api, create)
     {
         proposal.update = proposal.create;
@@ -92,6 +96,31 @@ fn body_identifies_object(api: &Api, create: &Operation, item: &Operation, noun:
     infer::shared_parameters(&create.path, &item.path) == known
         && (1..taken.len()).contains(&keys.len())
         && (keys.iter()).all(|key| key_in_body(key).is_some_and(|key| !may_change(key)))
+}
+
+/// Whether `create` is described as an upsert and takes no id, so that it finds an existing object by other values.
+pub(crate) fn upserts_by_values(
+    api: &Api,
+    create: &Operation,
+    item: &Operation,
+    noun: &str,
+) -> bool {
+    let known = infer::parameters(&create.path).len();
+    let parameters = infer::parameters(&item.path);
+    let Some([id]) = parameters.get(known..) else {
+        return false;
+    };
+    let taken = fields::writable(api, create, noun);
+    let shown = Object::returned(api, create, noun).own;
+    let may_be_key =
+        |input: &Input| input.is_required && input.is_scalar && shown.get(&input.name).is_some();
+    is_described_as_upsert(create)
+        && infer::shared_parameters(&create.path, &item.path) == known
+        && writes::is_opaque_id(id)
+        && taken.key(id, noun).is_none()
+        && taken.len() > 1
+        && fields::inputs(api, create).iter().any(may_be_key)
+        && !body_identifies_object(api, create, item, noun)
 }
 
 /// Whether the document says that the operation both creates and updates.

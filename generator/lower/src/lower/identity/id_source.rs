@@ -94,7 +94,9 @@ pub fn decide(
         .decide(need, &mut resource.reasons, sink)
         .or_else(|| finder.in_parent(parent?, shapes.read.as_ref()?, &mut resource.reasons));
     if resource.find.is_some() {
-        if is_lost && decided::in_entry(entry, &[EntryKey::OnConflict]) {
+        let is_inferred = !decided::in_entry(subject.user_entry(), &[EntryKey::Find]);
+        let may_be_unset = is_inferred || decided::in_entry(entry, &[EntryKey::OnConflict]);
+        if is_lost && may_be_unset {
             require_criteria(resource);
         }
         return;
@@ -118,7 +120,7 @@ pub fn decide(
     }
 }
 
-/// `on_conflict` lets an object without the arguments of `find` be created. Without them, its id could not be found.
+/// Without the arguments of `find`, the id of a new object could not be found.
 fn require_criteria(resource: &mut Resource) {
     for name in resource.find.iter().flat_map(|find| find.among.values()) {
         if let Some(attribute) = resource.attributes.get_mut(name)

@@ -4,6 +4,7 @@
 use super::parameter_names::{Names, Owner};
 use super::{conditional_headers, import_id, parameter, shared_parameters};
 use crate::diagnostic::Sink;
+use crate::infer;
 use crate::lower::attribute::{extensions, undescribed};
 use crate::lower::context::Subject;
 use crate::lower::provider::optional_scopes;
@@ -14,7 +15,8 @@ use crate::model::{
     Resource, Sent,
 };
 use crate::naming;
-use crate::openapi::{self, Api, Location, Parameter};
+use crate::openapi::{self, Api, Location, Parameter, Shape};
+use crate::source::Position;
 
 /// The inputs for binding the parameters of one resource.
 #[derive(Clone, Copy, Debug)]
@@ -96,6 +98,29 @@ impl<'a> Parameters<'a> {
         }
     }
 
+    /// Sends no filter in each list of objects that the query of `list` requires. A filter could only hide the object
+    /// that a read searches for, and no import ID can hold one.
+    pub fn leave_filters_empty(&self, list: &openapi::Operation, call: &mut Operation) {
+        let is_filter_list = |position: &Position| {
+            let schema = self.api.schema(position);
+            let element = schema
+                .element()
+                .map(|element| infer::flat(self.api, element));
+            let has_objects =
+                element.is_some_and(|element| matches!(element.shape, Shape::Object(_)));
+            has_objects && schema.min_items.unwrap_or(0) == 0
+        };
+        for parameter in list.parameters_in(Location::Query) {
+            if parameter.required
+                && parameter.schema.as_ref().is_some_and(is_filter_list)
+                && !self.wants(parameter)
+            {
+                let argument = call.query.entry(parameter.name.clone());
+                argument.or_insert_with(|| Argument::Constant(String::new()));
+            }
+        }
+    }
+
     /// Binds the parameters of the create, read, update and delete, and adds the read's to the import ID.
     pub fn bind_all(
         &self,
@@ -108,6 +133,9 @@ impl<'a> Parameters<'a> {
         let names = self.names(&used, attributes, sink);
         for (operation, call) in calls.into_iter().zip(operations.steps_mut()) {
             if let Some((operation, call)) = operation.zip(call) {
+                if !call.among.is_empty() {
+                    self.leave_filters_empty(operation, call);
+                }
                 self.bind(operation, call, attributes, &names);
             }
         }

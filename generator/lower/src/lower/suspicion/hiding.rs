@@ -6,7 +6,7 @@
 //! declined: {door: [{secret.shown/pin: a GPIO pin}]}     does the same
 //! ```
 
-use super::{Place, Suspicion, as_key_material, by_place, copies, is_open, wording};
+use super::{Place, Suspicion, as_admission, as_key_material, by_place, copies, is_open, wording};
 use crate::audit::Kind;
 use crate::lower::attribute::address::is_within;
 use crate::lower::context::{Context, Subject};
@@ -225,6 +225,7 @@ impl<'a> Hider<'a> {
         let own = wording::by_wording(place.name, attribute)
             .or_else(|| wording::by_schema(attribute))
             .or_else(|| as_key_material(place))
+            .or_else(|| as_admission(place))
             .or_else(|| self.as_copy(address));
         let suspicion =
             own.or_else(|| by_place(place).filter(|_| !self.is_reference(place.name)))?;

@@ -10,16 +10,19 @@
 //! | --- | --- |
 //! | Does its name, description or example suggest a secret? | `wording` |
 //! | Is it a private key or a signed token? | `key_material` |
+//! | Does it let its holder join or log in? | `admission` |
 //! | Does its place often hold a secret? | `free_values` |
 //! | Does it repeat a hidden argument? | `copies` |
 //! | Which of those are hidden? | `hiding` |
 
+mod admission;
 mod copies;
 mod free_values;
 mod hiding;
 mod key_material;
 mod wording;
 
+use admission::as_admission;
 use free_values::by_place;
 pub use hiding::{hide_in_data_source, hide_in_invocations, hide_in_resource, show_keys};
 use key_material::as_key_material;

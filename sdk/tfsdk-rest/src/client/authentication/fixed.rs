@@ -47,7 +47,10 @@ pub(super) fn placed(
         }
         Placement::Prefixed(name, prefix) => {
             let name = header_name(name)?;
-            let value = secret(attribute, &format!("{prefix}{text}"))?;
+            // Users may copy the key with its prefix from the API's manual.
+            let key = text.strip_prefix(prefix).unwrap_or(text);
+            credentials.secrets.add(key);
+            let value = secret(attribute, &format!("{prefix}{key}"))?;
             credentials.headers.push((name, value));
         }
         Placement::Query(name) => {

@@ -60,7 +60,7 @@ fn split_at_first_element(unwraps: &str) -> (&str, &str) {
     }
 }
 
-/// The only object among `elements`, or the only one that agrees with the plan.
+/// The only object among `elements`, or the only one that agrees with the plan and did not exist before.
 fn planned_element(
     creation: &Creation<'_>,
     exchange: &Exchange<'_>,
@@ -80,6 +80,10 @@ fn planned_element(
     }
     if objects.len() > 1 {
         objects.retain(|object| agrees_with_plan(declaration, creation.plan, &object.value));
+    }
+    if objects.len() > 1 {
+        let before = &creation.before;
+        objects.retain(|object| !before.was_listed(declaration, exchange, &object.value));
     }
     let how_many = match objects.len() {
         1 => return Ok(objects.remove(0)),

@@ -14,6 +14,7 @@
 
 use super::adopt::{self, Adoption, as_state, existing};
 use super::creation::Creation;
+use super::gained;
 use crate::declaration::{OnConflict, OnDestroy, Resource, Safeguard};
 use crate::exchange::Exchange;
 use crate::failure::{Failure, Observation};
@@ -148,7 +149,7 @@ async fn look_for_namesake(
     plan: &Value,
 ) -> Result<Before, Failure> {
     let declaration = resource.declaration;
-    if declaration.binding.find.is_none() {
+    if declaration.binding.find.is_none() || gained::lacks_criteria(declaration, plan) {
         return Ok(Box::pin(list_existing(declaration, exchange, plan)).await);
     }
     match existing(resource, exchange, plan).await {

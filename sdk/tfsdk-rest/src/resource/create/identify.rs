@@ -17,7 +17,7 @@
 use super::conflict::{self, Before};
 use super::creation::{Creation, NewObject};
 use super::id_errors::{self, Unusable};
-use super::{body, changed_id, confirm, find, observations, orphans, response};
+use super::{body, changed_id, confirm, find, gained, observations, orphans, response};
 use crate::convergence::{Against, compare};
 use crate::declaration::Step;
 use crate::failure::{Failure, Warning};
@@ -185,6 +185,11 @@ async fn discover_id(
         take_candidate(creation, &evidence, object).await;
     }
 
+    if lacks_id(object)
+        && let Some(found) = Box::pin(gained::only_new_object(creation)).await
+    {
+        fill(&mut object.state, &wire::identity(declaration), &found);
+    }
     if let Some(list) = find
         && lacks_id(object)
     {

@@ -28,6 +28,7 @@
 //! | Where in the response are the new object, and its id? | `body`, `response` |
 //! | What is the id of the new object? | `identify` |
 //! | Does a read, or a search by the configured values, confirm that id? | `confirm`, `find` |
+//! | Which object has the list gained, if that search lacks a value? | `gained` |
 //! | Is it the id of something else, such as a first revision? | `other_type` |
 //! | What if the API has not used the configured id? | `changed_id` |
 //! | What is reported if no id leads to the object, and which mapping key would help? | `id_errors`, `observations` |
@@ -48,6 +49,7 @@ mod dropped;
 mod duplicate;
 mod existing;
 mod find;
+mod gained;
 mod id_errors;
 mod identify;
 mod observations;

@@ -9,7 +9,7 @@
 //! | Question | Module |
 //! | --- | --- |
 //! | Which elements go into the state, and which does a write send back for others? | `shared_collections` |
-//! | Which labels and annotations has the system added? | `system_keys` |
+//! | Which labels, annotations and finalizers has the system added? | `system_keys` |
 
 pub(crate) mod shared_collections;
 mod system_keys;

@@ -1,14 +1,16 @@
-//! Labels and annotations that the system adds to Kubernetes-style objects. Unless they are configured, they are
-//! no drift, and updates keep them.
+//! Labels, annotations, finalizers and owners that the system adds to Kubernetes-style objects. Unless they are
+//! configured, they are no drift, and updates keep them.
 //!
 //! | Key | Belongs to |
 //! | --- | --- |
 //! | `deployment.kubernetes.io/revision` | the system, unless it is configured |
 //! | `app.kubernetes.io/name`, `team` | Terraform, so an unconfigured one is drift |
+//! | Any element of `finalizers` or `owner_references` | the controller that has added it, unless it is configured |
 
 use crate::declaration::{Attribute, Kind};
 use crate::value::declared;
 use tfsdk::Value;
+use tfsdk_conventions::LISTS_OF_CONTROLLERS;
 
 /// The addresses of the maps that an object shares with the system.
 pub(super) fn maps(attributes: &'static [Attribute]) -> impl Iterator<Item = &'static str> {
@@ -22,6 +24,15 @@ pub(super) fn maps(attributes: &'static [Attribute]) -> impl Iterator<Item = &'s
     };
     let addresses = ["metadata.labels", "metadata.annotations"].into_iter();
     addresses.filter(move |address| is_kubernetes_style && is_map_argument(address))
+}
+
+/// The addresses of the lists to which controllers add. A delete would skip the cleanup of a finalizer that is missing.
+pub(super) fn lists(attributes: &'static [Attribute]) -> impl Iterator<Item = &'static str> {
+    LISTS_OF_CONTROLLERS.into_iter().filter(move |address| {
+        declared(attributes, address).is_some_and(|list| {
+            list.is_argument() && matches!(list.kind, Kind::List(_) | Kind::Set(_))
+        })
+    })
 }
 
 /// The entries that are Terraform's, and the system's. A key that one of the `owned` maps has is Terraform's.

@@ -6,6 +6,7 @@
 
 pub mod entry;
 mod gaps;
+mod keyed_read;
 mod keys;
 mod score;
 mod settings;
@@ -93,6 +94,9 @@ fn search(context: Context<'_>, provider: &str, proposals: &mut Vec<Proposal>) {
         let listed = settings::in_list_of_one(api, proposal);
         if let Some(listed) = listed.filter(|proposal| try_lower(context, proposal).is_some()) {
             *proposal = listed;
+        }
+        if let Some(unwrapped) = keyed_read::unwrapped(context, proposal) {
+            *proposal = unwrapped;
         }
     }
     let found = settings::find(api, proposals);

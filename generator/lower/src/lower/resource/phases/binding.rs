@@ -247,6 +247,9 @@ impl<'a> Binder<'a> {
         let names = parameters.names(&used, attributes, sink);
         parameters.bind(crud.create, &mut operations.create, attributes, &names);
         if let Some(call) = &mut operations.read {
+            if crud.reading.listed.is_some() {
+                parameters.leave_filters_empty(read, call);
+            }
             parameters.bind(read, call, attributes, &names);
         }
         if let (Some(update), Some(call)) = (crud.update, &mut operations.update) {

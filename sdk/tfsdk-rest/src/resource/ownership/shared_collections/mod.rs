@@ -2,7 +2,7 @@
 //!
 //! With `users = ["ann"]` in the state and `["ann", "eve"]` on the server, a refresh gives `["ann"]`. Here `ann` is *managed*
 //! and `eve` is *foreign*. A collection is shared by `own: listed` in the mapping (`owns_listed`), or because it has the
-//! labels or annotations of a Kubernetes-style object.
+//! labels, annotations, finalizers or owners of a Kubernetes-style object.
 //!
 //! | Question | Module |
 //! | --- | --- |
@@ -22,7 +22,7 @@ pub(crate) use overwritten::shared_in;
 pub(crate) use send_back::decision_with_foreign_elements;
 
 use super::system_keys;
-use crate::declaration::{Attribute, Resource};
+use crate::declaration::{Attribute, Kind, Resource};
 use crate::resource::{RestResource, members};
 use crate::value::{at, declared, nothing, put};
 use crate::wire::request::kept::is_subset;
@@ -35,8 +35,9 @@ fn shared_collections(
 ) -> impl Iterator<Item = (&'static str, &'static Attribute)> {
     let attributes = declaration.attributes;
     let listed = declaration.binding.owns_listed;
-    let system_maps = system_keys::maps(attributes).filter(|address| !listed.contains(address));
-    let addresses = listed.iter().copied().chain(system_maps);
+    let of_system = system_keys::maps(attributes).chain(system_keys::lists(attributes));
+    let of_system = of_system.filter(|address| !listed.contains(address));
+    let addresses = listed.iter().copied().chain(of_system);
     addresses.filter_map(move |address| Some((address, declared(attributes, address)?)))
 }
 
@@ -56,7 +57,8 @@ pub(crate) fn split(
     stored: &Value,
 ) -> (Value, Value) {
     let declaration = resource.declaration;
-    let is_kubernetes_map = !declaration.binding.owns_listed.contains(&address);
+    let is_kubernetes_map = matches!(attribute.kind, Kind::Map(_))
+        && !declaration.binding.owns_listed.contains(&address);
     if is_kubernetes_map {
         return system_keys::split(owned, stored);
     }

@@ -3,10 +3,12 @@
 //! They may add attributes, and change any attribute or request. The overrides come next and win, so a new rule of
 //! inference belongs here if it can do without the final names.
 
+mod added_element;
 mod delete_arguments;
 mod namesakes;
 mod open_keys;
 mod shown_once;
+mod upsert_keys;
 mod whole_set;
 
 use super::binding::Binder;
@@ -37,6 +39,7 @@ pub fn apply(
     delete_arguments::add(subject, crud.delete, resource);
     required_inputs::add(subject, crud, bodies, resource);
     soft_delete::decide(subject, bodies, resource, sink);
+    added_element::recognise(subject, resource);
     id_source::decide(subject, crud, shapes, (identity, settings), resource, sink);
     assigned_id::withhold(subject, crud, shapes, settings, resource);
     update::keep_create_only(&resource.operations, &mut resource.attributes);
@@ -45,4 +48,5 @@ pub fn apply(
     shown_once::add(subject, crud, shapes, resource);
     switches::lower(subject, shapes, resource, sink);
     secrets::mark_in_context(subject, crud.create, resource);
+    upsert_keys::settle(subject, crud, resource);
 }
