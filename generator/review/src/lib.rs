@@ -10,13 +10,15 @@
 //! | What may be wrong, and which mapping line repairs it? | `findings` |
 //! | Which rows has a reviewer accepted, and have they changed? | `record` |
 //! | Which parts of the model does an acceptance cover? | `behaviour`, `digest` |
-//! | How is a sheet worded and laid out? | `row`, `spelling`, `prose`, `view`, `table`, `print` |
+//! | How is a sheet worded and laid out? | `row`, `clause`, `if_removed`, `spelling`, `prose`, `view`, `table`, `print` |
 
 mod behaviour;
+mod clause;
 mod decisions;
 pub mod digest;
 mod evidence;
 pub mod findings;
+mod if_removed;
 mod print;
 mod prose;
 mod record;
@@ -40,7 +42,7 @@ pub use print::{Output, text};
 pub use record::{Change, Record};
 pub use review::{Review, Subject, Verdict};
 pub use row::{Detail, Quote};
-pub use sheet::{Sheet, SheetKind, State};
+pub use sheet::{Risks, Sheet, SheetKind, State};
 pub use standing::{Standing, Standings, with_other_evidence};
 pub use table::Table;
 pub use tally::Tally;

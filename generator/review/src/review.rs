@@ -13,9 +13,9 @@ use crate::decisions::{self, Managed, Shapes, Unmanaged};
 use crate::evidence::Document;
 use crate::findings::{Entry, Findings};
 use crate::record::Record;
-use crate::row::{Detail, Label, Row};
+use crate::row::{Detail, Label, Row, Weight};
 use crate::sheet::{Sheet, SheetKind, State};
-use crate::spelling::{first_words, word};
+use crate::spelling::{count, first_words, word};
 use crate::tally::Tally;
 use gen_lower::report::{Analysis, one_line};
 use gen_model::diagnostic::nearest;
@@ -171,7 +171,8 @@ impl<'a> Review<'a> {
         Err(nearest(known, short).map(str::to_owned))
     }
 
-    pub fn sheets(&self, subjects: &[Subject], detail: Detail) -> Vec<Sheet> {
+    /// Those that the sheets of the `subjects` need. With the provider among them, they cover all types.
+    pub fn findings(&self, subjects: &[Subject]) -> Findings {
         let named = BTreeSet::from_iter(subjects);
         let is_named = |name: &str| {
             let modes = ["", "data.", "action.", "ephemeral."].into_iter();
@@ -179,13 +180,12 @@ impl<'a> Review<'a> {
             let candidate = Subject::Candidate(self.analysis.short(name).to_owned());
             types.any(|one| named.contains(&one)) || named.contains(&candidate)
         };
-        let findings = match subjects.contains(&Subject::Provider) {
-            true => Findings::detailing(self.analysis, &|name| {
-                is_named(name) || self.may_be_asked_with_provider(name)
-            }),
-            false => Findings::of_some(self.analysis, &is_named),
-        };
-        self.sheets_with(subjects, &findings, detail)
+        if !subjects.contains(&Subject::Provider) {
+            return Findings::of_some(self.analysis, &is_named);
+        }
+        Findings::detailing(self.analysis, &|name| {
+            is_named(name) || self.may_be_asked_with_provider(name)
+        })
     }
 
     /// The provider's sheet only counts the questions of a resource or a candidate, but a changed sheet follows it.
@@ -376,12 +376,15 @@ impl<'a> Review<'a> {
         for (managed, sheet) in &resources {
             tally.add(sheet.state.unwrap_or(State::Unreviewed));
             tally.proven += usize::from(sheet.proven);
-            let row = Row::new(
+            let mut row = Row::new(
                 Label::Resource,
                 managed.type_name,
                 &format!("{}: {}", managed.name(), crate::print::state(sheet)),
             );
-            rows.push(row.with_details(risks(&self.document, *managed, sheet).1));
+            row.add_details(risks(&self.document, *managed, sheet).1);
+            // The table of the status has a column for these.
+            row.leave_unsaid(&count(sheet.questions.len(), "question"));
+            rows.push(row.with_weight(Weight::Counted));
         }
         let removed = first_words(self.removed(), 10);
         if !removed.is_empty() {
@@ -391,7 +394,8 @@ impl<'a> Review<'a> {
                 &format!("accepted, but no longer generated: {removed}"),
             ));
         }
-        rows.push(Row::new(Label::Resource, "", &format!("total: {tally}")));
+        let total = Row::new(Label::Resource, "", &format!("total: {tally}"));
+        rows.push(total.with_weight(Weight::Counted));
 
         let mut questions = crate::findings::of_provider(self.analysis);
         questions.extend(findings.entries());
@@ -469,6 +473,7 @@ fn other_rows(sheets: &[Sheet], detail: Detail) -> Vec<Row> {
             &state,
             &format!("{state}: {}", first_words(names, most)),
         )
+        .with_weight(Weight::Minor)
     });
     rows.collect()
 }

@@ -1,5 +1,7 @@
 //! One row of a sheet: a statement of `gen`, and the document's text beside it.
 
+use crate::clause::Clause;
+use crate::if_removed::IfRemoved;
 use crate::{digest, prose};
 use gen_lower::report::one_line;
 use gen_model::model::Presence;
@@ -139,6 +141,8 @@ pub enum Weight {
     Line,
     /// As a name in one line with its like.
     Name,
+    /// In a count, whatever it quotes.
+    Counted,
     /// Only in a full sheet, whatever it quotes.
     Minor,
 }
@@ -155,7 +159,7 @@ pub enum Cells {
 pub struct AttributeCells {
     pub kind: String,
     pub presence: Presence,
-    pub if_removed: String,
+    pub if_removed: Option<IfRemoved>,
 }
 
 impl AttributeCells {
@@ -187,6 +191,9 @@ pub struct Row {
     /// The title, the details or the end of the text that a brief sheet leaves out: they are usual, or another row has them.
     #[serde(skip)]
     pub unsaid: Vec<String>,
+    /// The shorter forms of its text and its details.
+    #[serde(skip)]
+    pub shortened: Vec<Clause>,
     #[serde(skip)]
     pub cells: Cells,
     #[serde(skip)]
@@ -215,6 +222,7 @@ impl Row {
             fine_print: Vec::new(),
             quotes: Vec::new(),
             unsaid: Vec::new(),
+            shortened: Vec::new(),
             cells: Cells::None,
             tracking: Tracking::Untracked,
             schema: String::new(),
@@ -248,6 +256,15 @@ impl Row {
     pub fn add_details(&mut self, details: impl IntoIterator<Item = String>) {
         let details = details.into_iter().map(|detail| one_line(&detail));
         self.details.extend(details);
+    }
+
+    pub fn add_clauses(&mut self, clauses: impl IntoIterator<Item = Clause>) {
+        for clause in clauses {
+            self.details.push(clause.text.clone());
+            if clause.note != clause.text || clause.brief != clause.text {
+                self.shortened.push(clause);
+            }
+        }
     }
 
     pub fn add_fine_print(&mut self, details: impl IntoIterator<Item = String>) {
@@ -289,7 +306,17 @@ impl Row {
     /// The details that a sheet shows beside its columns.
     pub fn notes(&self, detail: Detail) -> Vec<String> {
         let said = self.details.iter().filter(|part| self.says(part, detail));
-        said.cloned().collect()
+        let notes = said.map(|part| self.note(part, detail));
+        notes.filter(|note| !note.is_empty()).collect()
+    }
+
+    /// What a sheet shows of the text or of a detail.
+    pub fn note(&self, part: &str, detail: Detail) -> String {
+        if detail == Detail::Full {
+            return part.to_owned();
+        }
+        let clause = self.shortened.iter().find(|clause| clause.text == part);
+        clause.map_or(part, |clause| &clause.note).to_owned()
     }
 
     /// The text, without an explanation after its colon that is left unsaid.

@@ -3,7 +3,7 @@
 use crate::decisions::Definition;
 use crate::findings::Entry;
 use crate::record::Change;
-use crate::row::{Detail, Row};
+use crate::row::{Detail, Label, Row};
 use gen_lower::report::one_line;
 use serde::Serialize;
 
@@ -66,7 +66,24 @@ pub struct Sheet {
     pub(crate) detail: Detail,
 }
 
+/// Why a resource deserves a reviewer's attention.
+#[derive(Debug)]
+pub struct Risks {
+    pub type_name: String,
+    pub reasons: Vec<String>,
+}
+
 impl Sheet {
+    /// The resources of the provider's sheet: those that need a review come first, and among them the riskiest.
+    pub fn risks(&self) -> Vec<Risks> {
+        let is_resource = |row: &&Row| row.label == Label::Resource && !row.subject.is_empty();
+        let risks = self.rows.iter().filter(is_resource).map(|row| Risks {
+            type_name: row.subject.clone(),
+            reasons: row.notes(Detail::Brief),
+        });
+        risks.collect()
+    }
+
     /// Whether it describes a data source, an action or an ephemeral resource.
     pub fn is_unmanaged(&self) -> bool {
         matches!(

@@ -1,6 +1,7 @@
 //! A sheet in columns, from which the terminal and the HTML report are printed.
 
 use crate::findings::Entry;
+use crate::if_removed::IfRemoved;
 use crate::record::Change;
 use crate::row::{Cells, Detail, Label, Quote, Row, Weight, heading};
 use crate::sheet::{Sheet, SheetKind, State};
@@ -118,7 +119,7 @@ impl RequestView {
 
 impl RemarkView {
     pub(crate) fn of(row: &Row, detail: Detail) -> Self {
-        let mut text = row.said_text(detail).to_owned();
+        let mut text = row.note(row.said_text(detail), detail);
         if let Some(title) = said_title(row, detail) {
             text = format!("{text} {}", quoted(title)).trim_start().to_owned();
         }
@@ -148,7 +149,8 @@ impl AttributeView {
         if let Cells::Attribute(cells) = &row.cells {
             view.r#type.clone_from(&cells.kind);
             cells.needed().clone_into(&mut view.needed);
-            view.if_removed.clone_from(&cells.if_removed);
+            let if_removed = cells.if_removed.map_or("", IfRemoved::label);
+            if_removed.clone_into(&mut view.if_removed);
         }
         view
     }

@@ -37,7 +37,14 @@ const CRATES: [(&str, &[&[&str]]); 9] = [
     (
         "generator/review/src/",
         &[
-            &["digest", "prose", "spelling", "table"],
+            &[
+                "clause",
+                "digest",
+                "if_removed",
+                "prose",
+                "spelling",
+                "table",
+            ],
             &["row"],
             &["decisions"],
             &["behaviour"],

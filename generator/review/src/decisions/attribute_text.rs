@@ -2,6 +2,7 @@
 
 use super::writes::is_within;
 use super::{Managed, removal, validators};
+use crate::clause::{Clause, Clauses};
 use crate::spelling::{self, word, words};
 use gen_model::diagnostic::harmless;
 use gen_model::model::{
@@ -45,11 +46,11 @@ fn type_name(kind: &Kind) -> String {
 }
 
 /// `chain` ends with the attribute. A member does not repeat what the objects around it state.
-pub fn details(managed: Managed<'_>, address: &str, chain: &[&Attribute]) -> Vec<String> {
+pub fn details(managed: Managed<'_>, address: &str, chain: &[&Attribute]) -> Clauses {
+    let mut details = Clauses::default();
     let Some((attribute, outer)) = chain.split_last() else {
-        return Vec::new();
+        return details;
     };
-    let mut details = Vec::new();
     if attribute.presence != Presence::Computed {
         details.extend(reference(managed, address));
         details.extend(removal::details(managed, address, chain));
@@ -235,9 +236,9 @@ fn takes(call: &Operation, address: &str) -> bool {
         || call.sends_object() && call.always.iter().any(|name| name == address)
 }
 
-fn sending(managed: Managed<'_>, address: &str, attribute: &Attribute) -> Option<String> {
+fn sending(managed: Managed<'_>, address: &str, attribute: &Attribute) -> Option<Clause> {
     if let Some(text) = sending_apart(managed, address, attribute) {
-        return Some(text);
+        return Some(text.into());
     }
     let operations = &managed.resource.operations;
     let is_parameter = managed.requests().any(|call| takes(call, address));
@@ -247,12 +248,13 @@ fn sending(managed: Managed<'_>, address: &str, attribute: &Attribute) -> Option
         Sent::OnCreate if attribute.replaces || attribute.presence == Presence::Constant => None,
         Sent::OnCreate if is_in_update => None,
         Sent::OnUpdate if takes(&operations.create, address) => None,
-        Sent::OnCreate => Some("sent only on create".to_owned()),
-        Sent::OnUpdate => {
-            Some("sent only by the update request, which also follows a create".to_owned())
-        }
+        Sent::OnCreate => Some("sent only on create".to_owned().into()),
+        Sent::OnUpdate => Some(Clause::reworded(
+            "sent only by the update request, which also follows a create",
+            "set by an update after the create",
+        )),
         Sent::Never if is_parameter => None,
-        Sent::Never => Some("never sent to the API".to_owned()),
+        Sent::Never => Some("never sent to the API".to_owned().into()),
     }
 }
 
@@ -341,18 +343,18 @@ fn comparison(attribute: &Attribute) -> Option<String> {
 }
 
 /// Where the API has it, if not under its own name.
-fn places(address: &str, attribute: &Attribute) -> Vec<String> {
+fn places(address: &str, attribute: &Attribute) -> Clauses {
     let name = address.rsplit('.').next().unwrap_or(address);
-    let mut details = Vec::new();
+    let mut details = Clauses::default();
     let is_in_body = attribute.sent != Sent::Never || attribute.returned == Returned::Always;
     let has_place =
         is_in_body && !attribute.wire.is_empty() && !attribute.inline && !attribute.whole;
     let is_sent = attribute.presence != Presence::Computed;
     if is_sent && !attribute.sent_at.is_empty() && attribute.sent_at != attribute.wire {
-        details.push(format!(
-            "sent in the API property {}, read from {}",
-            word(&attribute.sent_at),
-            word(&attribute.wire)
+        let (sent, read) = (word(&attribute.sent_at), word(&attribute.wire));
+        details.push(Clause::reworded(
+            &format!("sent in the API property {sent}, read from {read}"),
+            &format!("sent in {sent}, read from {read}"),
         ));
     } else if has_place && fold(&attribute.wire) != fold(name) {
         details.push(format!("API property {}", word(&attribute.wire)));

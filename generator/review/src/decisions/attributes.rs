@@ -89,8 +89,8 @@ pub fn rows<'a>(managed: Managed<'a>, shapes: &Shapes, detail: Detail) -> Vec<De
     let mut rows = Vec::new();
     while let Some((address, chain)) = waiting.pop_front() {
         let attribute = chain[chain.len() - 1];
-        let mut row = Row::new(Label::Attribute, &address, &attribute_text::kind(attribute))
-            .with_details(attribute_text::details(managed, &address, &chain));
+        let mut row = Row::new(Label::Attribute, &address, &attribute_text::kind(attribute));
+        row.add_clauses(attribute_text::details(managed, &address, &chain));
         if attribute.presence == Presence::Computed && row.details.is_empty() {
             row.weight = Weight::Name;
         }

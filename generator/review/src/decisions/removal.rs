@@ -1,8 +1,9 @@
 //! States what happens while an argument is unset, and when it is removed from the configuration.
 
 use super::Managed;
+use crate::clause::{Clause, Clauses};
+use crate::if_removed::IfRemoved;
 use crate::spelling;
-
 use gen_model::model::{Attribute, Change, Clear, Kind, Literal, Presence, Reset, Sent};
 use tfsdk_conventions::secret;
 
@@ -18,6 +19,20 @@ enum Removal {
     Updates,
 }
 
+/// An effect of a removal as a sentence, and as the cell that a brief sheet has in its place.
+struct Effect(&'static str, IfRemoved);
+
+impl Effect {
+    fn clause(self) -> Clause {
+        let Self(text, cell) = self;
+        let brief = match cell {
+            IfRemoved::False => "unsetting it sends false",
+            _ => text,
+        };
+        Clause::reworded(text, brief).without_note()
+    }
+}
+
 /// An argument with the objects around it.
 struct Argument<'a> {
     managed: Managed<'a>,
@@ -27,12 +42,14 @@ struct Argument<'a> {
 }
 
 /// `chain` ends with the argument.
-pub fn details(managed: Managed<'_>, address: &str, chain: &[&Attribute]) -> Vec<String> {
+pub fn details(managed: Managed<'_>, address: &str, chain: &[&Attribute]) -> Clauses {
+    let mut details = Clauses::default();
     let Some((&attribute, outer)) = chain.split_last() else {
-        return Vec::new();
+        return details;
     };
     if let Some(source) = managed.resource.from_provider.get(address) {
-        return vec![format!("defaults to the provider's {source}")];
+        details.push(format!("defaults to the provider's {source}"));
+        return details;
     }
     let argument = Argument {
         managed,
@@ -40,38 +57,33 @@ pub fn details(managed: Managed<'_>, address: &str, chain: &[&Attribute]) -> Vec
         attribute,
         outer,
     };
-    let statements = [
-        argument.while_unset(),
-        argument.outcome(),
-        argument.clearing(),
-    ];
-    statements.into_iter().flatten().collect()
+    details.extend(argument.while_unset());
+    let effects = argument.outcome().into_iter().chain(argument.clearing());
+    details.extend(effects.map(Effect::clause));
+    details
 }
 
 /// The column `IF REMOVED` of the argument that ends `chain`.
-pub fn cell(managed: Managed<'_>, address: &str, chain: &[&Attribute]) -> String {
-    let Some((&attribute, outer)) = chain.split_last() else {
-        return String::new();
-    };
+pub fn cell(managed: Managed<'_>, address: &str, chain: &[&Attribute]) -> Option<IfRemoved> {
+    let (&attribute, outer) = chain.split_last()?;
+    if !attribute.presence.is_argument() {
+        return None;
+    }
+    if attribute.default.is_some() || managed.resource.from_provider.contains_key(address) {
+        return Some(IfRemoved::Default);
+    }
     let argument = Argument {
         managed,
         address,
         attribute,
         outer,
     };
-    let has_default =
-        attribute.default.is_some() || managed.resource.from_provider.contains_key(address);
-    let cell = match argument.removal() {
-        _ if !attribute.presence.is_argument() => "",
-        _ if has_default => "default",
-        Removal::Impossible => "",
-        Removal::Keeps => "kept",
-        Removal::Replaces => "replacement",
-        Removal::Updates if !clears(managed, address, chain) => "",
-        Removal::Updates if argument.is_computed() => "server default",
-        Removal::Updates => "cleared",
-    };
-    cell.to_owned()
+    match argument.removal() {
+        Removal::Impossible => None,
+        Removal::Keeps => Some(IfRemoved::Kept),
+        Removal::Replaces => Some(IfRemoved::Replacement),
+        Removal::Updates => argument.cell_of_update(),
+    }
 }
 
 /// Whether unsetting the argument that ends `chain` makes an update clear or reset its value on the server.
@@ -130,6 +142,20 @@ impl Argument<'_> {
         }
     }
 
+    fn cell_of_update(&self) -> Option<IfRemoved> {
+        if self.attribute.replaces_when.contains(&Change::Unset) {
+            return Some(IfRemoved::Replacement);
+        }
+        if let Some(Effect(_, cell)) = self.clearing().or_else(|| self.outcome()) {
+            return Some(cell);
+        }
+        if matches!(self.attribute.effective_reset(), Some(Reset::To(_))) {
+            return Some(IfRemoved::Default);
+        }
+        let can_update = self.managed.can_update(self.address);
+        can_update.then_some(IfRemoved::Cleared)
+    }
+
     fn is_versioned(&self) -> bool {
         self.managed.resource.versions.contains_key(self.address)
     }
@@ -180,9 +206,12 @@ impl Argument<'_> {
         }
     }
 
-    fn outcome(&self) -> Option<String> {
+    fn outcome(&self) -> Option<Effect> {
         if self.is_versioned() && self.removal() == Removal::Keeps {
-            return Some("unsetting it leaves the value on the server".to_owned());
+            return Some(Effect(
+                "unsetting it leaves the value on the server",
+                IfRemoved::Kept,
+            ));
         }
         if !self.is_computed() {
             return None;
@@ -191,21 +220,26 @@ impl Argument<'_> {
         let may_send_false =
             attribute.kind == Kind::Boolean && attribute.effective_clear() != Clear::Null;
         match (self.removal(), attribute.effective_reset()) {
-            (Removal::Keeps, _) => Some(KEPT.to_owned()),
+            (Removal::Keeps, _) => Some(Effect(KEPT, IfRemoved::Kept)),
             (Removal::Impossible, _) => None,
-            _ if attribute.is_cleared_secret() => {
-                Some("unsetting it clears it, and one that was never set stays".to_owned())
-            }
+            _ if attribute.is_cleared_secret() => Some(Effect(
+                "unsetting it clears it, and one that was never set stays",
+                IfRemoved::Cleared,
+            )),
             (_, Some(Reset::To(_))) if !self.resets_to_empty_string() => None,
-            (Removal::Updates, _) if may_send_false => {
-                Some("unsetting it restores the server's default or sends false".to_owned())
-            }
-            _ => Some("unsetting it restores the server's default".to_owned()),
+            (Removal::Updates, _) if may_send_false => Some(Effect(
+                "unsetting it restores the server's default or sends false",
+                IfRemoved::False,
+            )),
+            _ => Some(Effect(
+                "unsetting it restores the server's default",
+                IfRemoved::ServerDefault,
+            )),
         }
     }
 
     /// `clear` applies only where an update follows the removal, and has no default or elements of others to send.
-    fn clearing(&self) -> Option<String> {
+    fn clearing(&self) -> Option<Effect> {
         let attribute = self.attribute;
         let has_default = matches!(attribute.effective_reset(), Some(Reset::To(_)));
         let mut shared = self.managed.resource.owns_listed.iter();
@@ -221,19 +255,29 @@ impl Argument<'_> {
         } else {
             attribute.clear
         };
-        let text = match clear {
+        let effect = match clear {
             _ if keeps_others => return None,
-            Clear::AlwaysNull if is_null_while_unset => "null is sent while it is unset",
-            _ if !is_cleared => return None,
-            Clear::ByBody if self.is_only_in_follow_up() => {
-                "unsetting it lets the server clear it or choose a default"
+            Clear::AlwaysNull if is_null_while_unset => {
+                Effect("null is sent while it is unset", IfRemoved::SendsNull)
             }
+            _ if !is_cleared => return None,
+            Clear::ByBody if self.is_only_in_follow_up() => Effect(
+                "unsetting it lets the server clear it or choose a default",
+                IfRemoved::ClearedOrDefault,
+            ),
             Clear::ByBody => return None,
-            Clear::Empty if has_empty_value(&attribute.kind) => "unsetting it sends an empty value",
-            Clear::Null | Clear::AlwaysNull | Clear::Empty => "unsetting it sends null",
-            Clear::Omit => "unsetting it only omits it from requests",
+            Clear::Empty if has_empty_value(&attribute.kind) => {
+                Effect("unsetting it sends an empty value", IfRemoved::SendsEmpty)
+            }
+            Clear::Null | Clear::AlwaysNull | Clear::Empty => {
+                Effect("unsetting it sends null", IfRemoved::SendsNull)
+            }
+            Clear::Omit => Effect(
+                "unsetting it only omits it from requests",
+                IfRemoved::Omitted,
+            ),
         };
-        Some(text.to_owned())
+        Some(effect)
     }
 }
 

@@ -1,9 +1,10 @@
 //! The rows that gather what the rows of the attributes state one by one: what replaces, what is cleared, and what is never read.
+//! A brief sheet has only the first.
 
 use super::attribute_text::{replacement_by_version, replaces_by_header};
 use super::writes::is_within;
 use super::{About, Decided, Managed, removal};
-use crate::row::{Label, Row};
+use crate::row::{Label, Row, Weight};
 use crate::spelling::first_words;
 use gen_model::model::{Attribute, Kind, OnDestroy, Returned};
 
@@ -100,7 +101,7 @@ fn clearing(managed: Managed<'_>, attributes: &[Decided<'_>]) -> Option<Row> {
     let mut row = Row::new(Label::Clear, "", &statements.next()?).with_details(statements);
     // How the keys are cleared is the same in every resource.
     row.unsaid.clone_from(&row.details);
-    Some(row)
+    Some(row.with_weight(Weight::Minor))
 }
 
 /// A server that merges maps gets nulls, even from a full body. A merge patch has them at once.
@@ -142,7 +143,7 @@ fn unread(managed: Managed<'_>, attributes: &[Decided<'_>]) -> Option<Row> {
     );
     let text =
         format!("not detected in {names}: never read from the API, so also unset after an import");
-    (!names.is_empty()).then(|| Row::new(Label::Unread, "", &text))
+    (!names.is_empty()).then(|| Row::new(Label::Unread, "", &text).with_weight(Weight::Minor))
 }
 
 fn may_replace(attribute: &Attribute) -> bool {

@@ -216,14 +216,14 @@ impl<'a> Member<'a> {
             } else {
                 attribute.presence
             },
-            if_removed: String::new(),
+            if_removed: None,
         });
         if !self.is_computed() {
             row.add_details(
                 provider_default.map(|name| format!("defaults to the provider's {name}")),
             );
             row.add_details(self.default_value());
-            row.add_details(validators::details(attribute));
+            row.add_clauses(validators::details(attribute));
             row.add_fine_print(validators::fine_print(attribute));
         }
         row.add_details(attribute_text::sensitivity(attribute));

@@ -1,6 +1,7 @@
-//! States everything that a plan checks of an argument's value. No match here has a default arm, so that a new kind of
+//! States everything that a plan checks of an argument's value. `statement` has no default arm, so that a new kind of
 //! validator cannot be left out.
 
+use crate::clause::{Clause, Clauses};
 use crate::spelling::{self, count, first_words, word, words};
 use gen_model::model::{Attribute, Form, Kind, Scalar, Validator};
 
@@ -10,19 +11,75 @@ const MOST_VALUES: usize = 12;
 const LONGEST_PATTERN: usize = 300;
 
 /// The declared validators, and that which the type implies.
-pub fn details(attribute: &Attribute) -> Vec<String> {
+pub fn details(attribute: &Attribute) -> Clauses {
     let scalar = attribute.kind.innermost();
     let each = if *scalar == attribute.kind {
         ""
     } else {
         "each element "
     };
-    let declared = attribute.validators.iter();
-    let mut details = Vec::from_iter(declared.map(|validator| statement(validator, each)));
+    let mut details = Clauses::default();
+    for validator in &attribute.validators {
+        let clause = Clause::from(statement(validator, each));
+        details.push(match note(validator, &attribute.validators) {
+            Some(note) if note.is_empty() => clause.without_note(),
+            Some(note) if is_of_collection(validator) => clause.with_note(&note),
+            Some(note) => clause.with_note(&format!("{each}{note}")),
+            None => clause,
+        });
+    }
     if *scalar == Kind::Scalar(Scalar::NumberOrBoolean) {
         details.push(format!("{each}must be a number, true or false"));
     }
     details
+}
+
+fn is_of_collection(validator: &Validator) -> bool {
+    matches!(
+        validator,
+        Validator::SizeAtLeast(_) | Validator::SizeAtMost(_)
+    )
+}
+
+/// The few words that a brief sheet has in place of the statement, if any. A lower bound's note includes the upper
+/// bound among `all`, whose own note is then empty.
+fn note(validator: &Validator, all: &[Validator]) -> Option<String> {
+    if all.iter().any(|lower| range(lower, validator).is_some()) {
+        return Some(String::new());
+    }
+    if let Some(range) = all.iter().find_map(|upper| range(validator, upper)) {
+        return Some(range);
+    }
+    Some(match validator {
+        Validator::LengthAtLeast(1) | Validator::SizeAtLeast(1) => "not empty".to_owned(),
+        Validator::LengthAtLeast(least) => format!("at least {least} characters"),
+        Validator::LengthAtMost(most) => format!("at most {}", counted(most, "character")),
+        Validator::SizeAtLeast(least) => format!("at least {least} elements"),
+        Validator::SizeAtMost(most) => format!("at most {}", counted(most, "element")),
+        Validator::AtLeast(bound) => format!("at least {bound}"),
+        Validator::AtMost(bound) => format!("at most {bound}"),
+        Validator::OneOf(values) => format!("one of {}", first_words(values, MOST_VALUES)),
+        Validator::Form(Form::Int64 | Form::Float64) => String::new(),
+        Validator::Form(form) => format_name(*form).to_owned(),
+        _ => return None,
+    })
+}
+
+fn range(lower: &Validator, upper: &Validator) -> Option<String> {
+    match (lower, upper) {
+        (Validator::LengthAtLeast(least), Validator::LengthAtMost(most)) => {
+            Some(format!("{least} to {}", counted(most, "character")))
+        }
+        (Validator::SizeAtLeast(least), Validator::SizeAtMost(most)) => {
+            Some(format!("{least} to {}", counted(most, "element")))
+        }
+        (Validator::AtLeast(least), Validator::AtMost(most)) => Some(format!("{least} to {most}")),
+        _ => None,
+    }
+}
+
+fn counted(number: &u64, noun: &str) -> String {
+    count(usize::try_from(*number).unwrap_or(usize::MAX), noun)
 }
 
 /// What [`details`] shortens: the allowed values that it only counts, and a long pattern.
@@ -48,7 +105,6 @@ pub fn fine_print(attribute: &Attribute) -> Vec<String> {
 
 /// `each` names what a check of a scalar applies to, such as "each element ". It is empty for the argument itself.
 fn statement(validator: &Validator, each: &str) -> String {
-    let counted = |number: &u64, noun| count(usize::try_from(*number).unwrap_or(usize::MAX), noun);
     let any_of = |names: &[String]| spelling::series(names, "or");
     match validator {
         Validator::LengthAtLeast(least) => {

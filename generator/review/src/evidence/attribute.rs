@@ -2,6 +2,7 @@
 
 use super::bodies::{self, Bodies, Message, Role};
 use super::{Document, examples};
+use crate::clause::{Clause, Clauses};
 use crate::decisions::Managed;
 use crate::fit::body::Body;
 use crate::row::{Quote, Row, Weight};
@@ -42,9 +43,9 @@ pub fn add(
     let parameters = parameters(document, steps, &row.subject);
     row.schema = specification(api, &sightings);
 
-    let mut details = Vec::new();
+    let mut details = Clauses::default();
     if !attribute.is_form() {
-        details.extend(differing_types(api, &sightings));
+        details.extend(differing_types(api, attribute, &sightings));
         if parameters.is_empty() {
             details.extend(disagreements(api, managed, &row.subject, chain, &sightings));
         }
@@ -59,7 +60,7 @@ pub fn add(
     if !details.is_empty() || is_filled_in {
         row.weight = Weight::Line;
     }
-    row.add_details(details);
+    row.add_clauses(details);
 
     let mut quotes = Quotes {
         limit: match is_filled_in {
@@ -186,24 +187,37 @@ fn types(api: &Api, body: &Body) -> BTreeSet<String> {
         .collect()
 }
 
-fn differing_types(api: &Api, sightings: &[Sighting<'_>]) -> Option<String> {
-    let mut distinct: Vec<(String, BTreeSet<String>)> = Vec::new();
+fn differing_types(api: &Api, attribute: &Attribute, sightings: &[Sighting<'_>]) -> Option<Clause> {
+    let mut distinct: Vec<(&Message<'_>, BTreeSet<String>)> = Vec::new();
     for sighting in sightings.iter().filter(|sighting| sighting.body.exists()) {
         let types = types(api, &sighting.body);
         if distinct.iter().all(|(_, known)| *known != types) {
-            let Message { role, call, .. } = sighting.message;
-            let place = match role {
-                Role::Then => spelling::call(call.method.as_str(), &call.path),
-                _ => format!("the {}", role.as_str()),
-            };
-            distinct.push((place, types));
+            distinct.push((sighting.message, types));
         }
     }
-    let each = distinct.iter().map(|(place, types)| {
-        let types = Vec::from_iter(types.iter().cloned()).join(" or ");
-        format!("{types} in {place}")
-    });
-    (distinct.len() > 1).then(|| format!("documented as {}", Vec::from_iter(each).join(", ")))
+    if distinct.len() < 2 {
+        return None;
+    }
+    let (mut texts, mut briefs) = (Vec::new(), Vec::new());
+    for (Message { role, call, .. }, types) in distinct {
+        let place = match role {
+            Role::Then => spelling::call(call.method.as_str(), &call.path),
+            _ => format!("the {}", role.as_str()),
+        };
+        let types = types.into_iter().collect::<Vec<_>>().join(" or ");
+        let verb = if role.is_request() { "takes" } else { "has" };
+        texts.push(format!("{types} in {place}"));
+        briefs.push(format!("{place} {verb} {types}"));
+    }
+    let text = format!("documented as {}", texts.join(", "));
+    let clause = Clause::reworded(&text, &briefs.join(", but "));
+    // The response's type is then that of one element.
+    let is_gathered = attribute.wire.contains("/*");
+    Some(if is_gathered {
+        clause.without_note()
+    } else {
+        clause
+    })
 }
 
 /// Where a schema has the property although the provider does not use it there, and the other way round.
@@ -213,15 +227,15 @@ fn disagreements(
     address: &str,
     chain: &[&Attribute],
     sightings: &[Sighting<'_>],
-) -> Vec<String> {
+) -> Clauses {
+    let mut details = Clauses::default();
     let Some((attribute, outer)) = chain
         .split_last()
         .filter(|(own, _)| own.presence != Presence::Constant)
     else {
-        return Vec::new();
+        return details;
     };
     let is_computed = attribute.presence == Presence::Computed;
-    let mut details = Vec::new();
     for Sighting { message, body } in sightings {
         let step = message.role.as_str();
         let is_writable = body.schemas.iter().any(|schema| !schema.read_only);
@@ -231,8 +245,9 @@ fn disagreements(
         let is_missing = || !body.exists() && is_described_around(api, message, address, chain);
         match message.role {
             Role::Create | Role::Update if is_sent && is_missing() => {
-                details.push(format!(
-                    "sent on {step}, although that request does not document it"
+                details.push(Clause::reworded(
+                    &format!("sent on {step}, although that request does not document it"),
+                    &format!("undocumented on {step}"),
                 ));
             }
             Role::Create | Role::Update if is_sent && body.exists() && !is_writable => {
@@ -253,8 +268,9 @@ fn disagreements(
                 } else {
                     "accepts"
                 };
-                details.push(format!(
-                    "the API {verb} it on {step}, but the provider does not send it"
+                details.push(Clause::reworded(
+                    &format!("the API {verb} it on {step}, but the provider does not send it"),
+                    &format!("not sent, although the {step} {verb} it"),
                 ));
             }
             Role::Read
@@ -266,7 +282,10 @@ fn disagreements(
                 if attribute.returned == Returned::Never
                     && body.schemas.iter().any(|schema| !schema.write_only) =>
             {
-                details.push("the read's response documents it".to_owned());
+                details.push(Clause::reworded(
+                    "the read's response documents it",
+                    "the read returns it",
+                ));
             }
             _ => {}
         }

@@ -41,6 +41,9 @@ pub fn rows(document: &Document<'_>, managed: Managed<'_>) -> Vec<Row> {
         if is_read_by_import_id && details.is_empty() {
             row.weight = Weight::Minor;
         }
+        if matches!(source.lookup, Lookup::Many(_)) && details.is_empty() {
+            row.weight = Weight::Minor;
+        }
         rows.push(row.with_details(details));
     }
     rows

@@ -17,7 +17,7 @@ use tfsdk_conventions::fold;
 
 /// How many bytes of a description a brief sheet quotes.
 const LIMIT: usize = 250;
-/// The most writes that a brief sheet describes. It names the others.
+/// The most writes that a brief sheet describes. It counts the others.
 const MOST_DESCRIBED: usize = 10;
 const MOST_INPUTS: usize = 10;
 
@@ -167,6 +167,44 @@ impl Home {
     fn concerns_argument(&self, neighbour: &Neighbour) -> bool {
         self.ends_with_argument(neighbour) || neighbour.takes_any(&self.arguments)
     }
+
+    /// Whether an unused operation may supply a step that the resource lacks, change an argument, or complete a delete.
+    fn may_need(
+        &self,
+        managed: Managed<'_>,
+        method: Method,
+        neighbour: &Neighbour,
+        nearness: Nearness,
+    ) -> bool {
+        let operations = &managed.resource.operations;
+        if method == Method::Get {
+            return operations.read.is_none();
+        }
+        let is_of_argument = self.ends_with_argument(neighbour) || self.is_linked(neighbour);
+        if is_of_argument || neighbour.takes_any(&self.replacing) {
+            return true;
+        }
+        if nearness != Nearness::Beside {
+            return false;
+        }
+        if operations.update.is_none() || operations.delete.is_none() {
+            return true;
+        }
+        match method {
+            Method::Delete => !self.has_further_parameter(&neighbour.key),
+            // The resource uses the other of the two.
+            Method::Put | Method::Patch if self.keys.contains(&neighbour.key) => false,
+            _ => neighbour.takes_any(&self.arguments),
+        }
+    }
+
+    /// Whether the path has more parameters than the resource's own, and so addresses another object.
+    fn has_further_parameter(&self, key: &str) -> bool {
+        let parameters = |key: &str| key.matches("{}").count();
+        self.keys
+            .iter()
+            .all(|own| parameters(own) < parameters(key))
+    }
 }
 
 impl Neighbour {
@@ -254,9 +292,10 @@ pub fn rows(document: &Document<'_>, managed: Managed<'_>, bodies: &Bodies<'_>) 
         let is_of_child = nearest.is_some_and(|key| home.is_above(key));
         if document.uses[number].is_under_ignore || is_of_child && is_unrelated && !is_read {
             row.weight = Weight::Minor;
-        } else if is_read && !lacks_read || described == MOST_DESCRIBED {
-            row.weight = Weight::Name;
-            row.quotes.iter_mut().for_each(|quote| quote.limit = 0);
+        } else if described == MOST_DESCRIBED
+            || !home.may_need(managed, operation.method, &neighbours[number], nearness)
+        {
+            row.weight = Weight::Counted;
         } else {
             described += 1;
         }
@@ -274,7 +313,8 @@ fn reader_row(managed: Managed<'_>, type_name: &str, operation: &Operation) -> O
         ..managed
     }
     .name();
-    (!is_own).then(|| Row::new(Label::Data, &call, &format!("data.{name} calls {call}")))
+    let row = Row::new(Label::Data, &call, &format!("data.{name} calls {call}"));
+    (!is_own).then(|| row.with_weight(Weight::Minor))
 }
 
 /// A `PUT` or a `PATCH` may be an update whatever its document says. Another write must take a replacing argument, which

@@ -3,6 +3,7 @@
 use super::attribute::Quotes;
 use super::bodies::{self, Bodies};
 use super::{Document, envelope, examples, sent, text_of};
+use crate::clause::Clause;
 use crate::decisions::Managed;
 use crate::fit::body::Body;
 use crate::row::{Label, Quote, Row, Weight};
@@ -77,15 +78,19 @@ pub fn rows(
             .responses
             .iter()
             .flat_map(|response| &response.content);
-        row.add_details([
+        row.add_clauses([
             match media.next().filter(|_| operation.answer().is_none()) {
                 Some(media) if row.label == Label::Read => {
-                    format!("expects JSON, but it returns {}", word(&media.name))
+                    format!("expects JSON, but it returns {}", word(&media.name)).into()
                 }
-                _ if row.label == Label::Read => {
-                    "expects a JSON object, but its response body is not documented".to_owned()
-                }
-                _ => "its response body is not documented".to_owned(),
+                _ if row.label == Label::Read => Clause::reworded(
+                    "expects a JSON object, but its response body is not documented",
+                    "response not documented",
+                ),
+                _ => Clause::reworded(
+                    "its response body is not documented",
+                    "response not documented",
+                ),
             },
         ]);
     }

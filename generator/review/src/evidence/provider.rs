@@ -155,7 +155,7 @@ impl Document<'_> {
         let rows = groups.iter().enumerate().map(|(position, numbers)| {
             let is_shown = position < MOST_PATHS && writes(numbers) > 0;
             self.unused_row(numbers).with_weight(if is_shown {
-                Weight::Line
+                Weight::Counted
             } else {
                 Weight::Minor
             })
@@ -170,7 +170,7 @@ impl Document<'_> {
                 "operations at {} in all; `--full` lists the other {hidden}",
                 count(rows.len(), "path")
             );
-            rows.push(Row::new(Label::Unused, "", &text));
+            rows.push(Row::new(Label::Unused, "", &text).with_weight(Weight::Minor));
         }
         rows
     }

@@ -123,10 +123,35 @@ fn statements(change: &Change, row: &str) -> Vec<String> {
     };
     match side {
         Some((sign, text)) if !text.is_empty() => lines.push(format!("  {sign} {text}")),
+        Some(('+', _)) if is_attribute(change) => {
+            lines.push(format!("  + {}", new_attribute(&change.fields)))
+        }
         _ if change.now.is_none() || is_reworded(change) => {}
         _ => lines.extend(fields(&change.fields)),
     }
     lines
+}
+
+/// As `attribute size` and `data.pets attribute size` are.
+fn is_attribute(change: &Change) -> bool {
+    change.row.rsplit(' ').nth(1) == Some(<&str>::from(Label::Attribute))
+}
+
+/// `bool, computed`, for a new attribute that has no row of its own.
+fn new_attribute(fields: &[FieldChange]) -> String {
+    let stored = |name: &str| {
+        let change = fields.iter().find(|change| change.field == name)?;
+        change.now.as_ref()
+    };
+    let text = |name: &str| stored(name).and_then(Json::as_str);
+    let kind = text("kind").unwrap_or("string").replace("boolean", "bool");
+    let presence = match text("presence") {
+        None | Some("optional_computed") => "optional",
+        Some(presence) => presence,
+    };
+    let is_sensitive = stored("sensitive") == Some(&Json::Bool(true));
+    let secrecy = if is_sensitive { "; sensitive" } else { "" };
+    format!("{kind}, {presence}{secrecy}")
 }
 
 /// Whether the row's two texts show the change.

@@ -1,10 +1,11 @@
 //! Chooses the lines of a whole sheet. Attributes that an earlier sheet of the run has shown are only named.
 
-use super::Line;
-use super::quotes::Passage;
+use super::quotes::passages;
+use super::{Line, columns};
 use crate::row::{Detail, LOCK, Label, Row, Weight, heading};
 use crate::sheet::{Sheet, SheetKind};
-use crate::spelling::{first_words, quoted};
+use crate::spelling::{count, first_words};
+use crate::view::RemarkView;
 use std::collections::{HashMap, HashSet};
 
 /// A brief sheet shows as many levels of attributes as fit into so many rows.
@@ -22,62 +23,103 @@ pub struct Earlier {
     attributes: Vec<(String, HashSet<String>)>,
 }
 
+/// What forces a replacement comes first, then the requests, the other remarks and the attributes.
 pub fn lines(sheet: &Sheet, earlier: &mut Earlier) -> Vec<Line> {
-    let is_attribute = |row: &&Row| row.label == Label::Attribute && !row.subject.contains(' ');
-    let (attributes, others): (Vec<&Row>, Vec<&Row>) = sheet.rows.iter().partition(is_attribute);
-    let others = destructive_first(&others);
-    let mut lines = Vec::new();
-    for group in others.chunk_by(|left, right| left.label == right.label) {
-        lines.extend(group_lines(group, sheet.detail));
+    let rows = sheet.rows.iter().filter(|row| !is_in_summary(sheet, row));
+    let (attributes, others): (Vec<&Row>, Vec<&Row>) = rows.partition(|row| row.is_attribute());
+    let (mut first, mut requests, mut remarks) = (Vec::new(), Vec::new(), Vec::new());
+    // A request keeps its unsent inputs.
+    for block in others.chunk_by(|_, next| next.label == Label::Unsent) {
+        if is_lock_note(block[0]) || block[0].label == Label::Replace {
+            first.extend_from_slice(block);
+        } else if block[0].is_step() {
+            requests.push(block);
+        } else {
+            remarks.extend_from_slice(block);
+        }
+    }
+    let mut lines = remark_lines(&first, sheet.detail);
+    lines.extend(request_lines(&requests, sheet.detail));
+    lines.extend(remark_lines(&remarks, sheet.detail));
+    if sheet.kind == SheetKind::Provider {
+        lines.extend(candidate_names(sheet));
+    } else {
+        lines.extend(unused_count(&remarks, sheet.detail));
     }
     if !attributes.is_empty() {
-        lines.push(Line::Own("attributes".to_owned()));
         lines.extend(attribute_lines(sheet, attributes, earlier));
     }
     lines
 }
 
-/// Moves the rows about what can destroy data to the top, below the note about the lock. A request keeps its unsent inputs.
-fn destructive_first<'r>(rows: &[&'r Row]) -> Vec<&'r Row> {
-    const FIRST: [Label; 5] = [
-        Label::Replace,
-        Label::Destroy,
-        Label::Clear,
-        Label::Gone,
-        Label::States,
-    ];
-    let mut blocks = Vec::from_iter(rows.chunk_by(|_, next| next.label == Label::Unsent));
-    blocks.sort_by_key(|block| {
-        let rank = FIRST.iter().position(|label| *label == block[0].label);
-        (!is_lock_note(block[0]), rank.unwrap_or(FIRST.len()))
-    });
-    blocks.concat()
+/// Whether the table of the status or the line of candidates stands for the row.
+fn is_in_summary(sheet: &Sheet, row: &Row) -> bool {
+    match row.label {
+        Label::Resource => row.weight == Weight::Counted,
+        Label::Candidate => sheet.detail == Detail::Brief,
+        _ => false,
+    }
+}
+
+/// Each block has a request, and then the inputs that it does not send.
+fn request_lines(blocks: &[&[&Row]], detail: Detail) -> Vec<Line> {
+    let steps: Vec<&Row> = blocks.iter().map(|block| block[0]).collect();
+    let mut lines = Vec::new();
+    for (line, block) in columns::requests(&steps, detail).into_iter().zip(blocks) {
+        lines.push(Line::Own(line));
+        if detail == Detail::Full || block[0].weight == Weight::Line {
+            lines.extend(passages(block[0], "  ", detail));
+        }
+        lines.extend(group_lines(&block[1..], detail));
+    }
+    lines
+}
+
+fn remark_lines(rows: &[&Row], detail: Detail) -> Vec<Line> {
+    let groups = rows.chunk_by(|left, right| left.label == right.label);
+    groups
+        .flat_map(|group| group_lines(group, detail))
+        .collect()
+}
+
+fn unused_count(rows: &[&Row], detail: Detail) -> Option<Line> {
+    let number = rows
+        .iter()
+        .filter(|row| row.weight == Weight::Counted)
+        .count();
+    if number == 0 || detail == Detail::Full {
+        return None;
+    }
+    let is_listed = |row: &&Row| row.label == Label::Unused && row.weight == Weight::Line;
+    let noun = if rows.iter().any(is_listed) {
+        "more operation"
+    } else {
+        "operation"
+    };
+    let text = format!("{} (`--full`)", count(number, noun));
+    Some(Line::Own(labelled(Label::Unused, &text)))
+}
+
+fn candidate_names(sheet: &Sheet) -> Option<Line> {
+    let is_candidate = |row: &&Row| row.label == Label::Candidate && is_in_summary(sheet, row);
+    let candidates = sheet.rows.iter().filter(is_candidate);
+    let names = first_words(candidates.map(|row| &row.subject), MOST_NAMES);
+    (!names.is_empty()).then(|| Line::Own(labelled(Label::Candidate, &names)))
 }
 
 fn is_lock_note(row: &Row) -> bool {
     row.label == Label::Note && row.subject == LOCK
 }
 
-/// The note that the locked provider differs, which an accepted sheet shows too.
-pub fn lock_note(sheet: &Sheet) -> Vec<Line> {
-    let notes = sheet.rows.iter().filter(|row| is_lock_note(row));
-    group_lines(&Vec::from_iter(notes), sheet.detail)
-}
-
-/// What the provider's sheet still shows once it is accepted.
-pub fn resource_list(sheet: &Sheet) -> Vec<Line> {
-    let resources = sheet.rows.iter().filter(|row| row.label == Label::Resource);
-    let mut lines = group_lines(&Vec::from_iter(resources), sheet.detail);
-    let others = sheet.rows.iter().filter(|row| row.label == Label::Other);
-    lines.splice(0..0, group_lines(&Vec::from_iter(others), sheet.detail));
-    let candidates = sheet
-        .rows
-        .iter()
-        .filter(|row| row.label == Label::Candidate);
-    let candidates = first_words(candidates.map(|row| &row.subject), MOST_NAMES);
-    if sheet.kind == SheetKind::Provider && !candidates.is_empty() {
-        lines.insert(0, Line::Own(labelled(Label::Candidate, &candidates)));
-    }
+/// What an accepted sheet still shows: that the locked provider differs, the removed types, and the candidates.
+pub fn reminders(sheet: &Sheet) -> Vec<Line> {
+    let is_removal = |row: &Row| row.label == Label::Resource && !is_in_summary(sheet, row);
+    let rows = sheet.rows.iter();
+    let rows: Vec<&Row> = rows
+        .filter(|row| is_lock_note(row) || is_removal(row))
+        .collect();
+    let mut lines = remark_lines(&rows, sheet.detail);
+    lines.extend(candidate_names(sheet));
     lines
 }
 
@@ -98,7 +140,7 @@ fn group_lines(rows: &[&Row], detail: Detail) -> Vec<Line> {
     let mut names = Vec::new();
     for row in rows {
         match (detail, row.weight) {
-            (Detail::Brief, Weight::Minor) => {}
+            (Detail::Brief, Weight::Minor | Weight::Counted) => {}
             (Detail::Brief, Weight::Name) => names.push(row.text.as_str()),
             _ => {
                 let indent = if matches!(row.label, Label::Unsent | Label::Attribute) {
@@ -106,7 +148,8 @@ fn group_lines(rows: &[&Row], detail: Detail) -> Vec<Line> {
                 } else {
                     "  "
                 };
-                lines.push(Line::Own(labelled(row.label, &statement(row, detail))));
+                let text = RemarkView::of(row, detail).text;
+                lines.push(Line::Own(labelled(row.label, &text)));
                 lines.extend(passages(row, indent, detail));
             }
         }
@@ -121,31 +164,9 @@ fn group_lines(rows: &[&Row], detail: Detail) -> Vec<Line> {
     lines
 }
 
-fn statement(row: &Row, detail: Detail) -> String {
-    let mut text = row.said_text(detail).to_owned();
-    if row.says(&row.title, detail) {
-        text = format!("{text} {}", quoted(&row.title))
-            .trim_start()
-            .to_owned();
-    }
-    for part in row.details.iter().filter(|part| row.says(part, detail)) {
-        text += "; ";
-        text += part;
-    }
-    text
-}
-
-fn passages(row: &Row, indent: &str, detail: Detail) -> Vec<Line> {
-    let passages = row
-        .quotes
-        .iter()
-        .filter_map(|quote| Passage::of(quote, indent, detail));
-    passages.map(Line::Quoted).collect()
-}
-
 fn attribute_lines(sheet: &Sheet, rows: Vec<&Row>, earlier: &mut Earlier) -> Vec<Line> {
     let mut rows = Vec::from_iter(rows.into_iter().cloned());
-    let mut lines = Vec::new();
+    let mut shared = None;
     if sheet.detail == Detail::Brief {
         refer_to_earlier_objects(&mut rows, earlier);
         cut_deep_members(&sheet.argument, &mut rows);
@@ -153,29 +174,11 @@ fn attribute_lines(sheet: &Sheet, rows: Vec<&Row>, earlier: &mut Earlier) -> Vec
             let address = format!("{}.{}", sheet.name, row.subject);
             earlier.shapes.entry(row.shape.clone()).or_insert(address);
         }
-        lines.extend(refer_to_earlier_sheet(&sheet.name, &mut rows, earlier));
+        shared = refer_to_earlier_sheet(&sheet.name, &mut rows, earlier);
     }
-    let mut computed = Vec::new();
-    for row in &rows {
-        let quotes = passages(row, "    ", sheet.detail);
-        if sheet.detail == Detail::Brief && row.weight == Weight::Name && quotes.is_empty() {
-            computed.push(&row.subject);
-        } else {
-            lines.push(Line::Own(format!(
-                "  {}: {}",
-                row.subject,
-                row.statement(sheet.detail)
-            )));
-            lines.extend(quotes);
-        }
-    }
-    if !computed.is_empty() {
-        lines.push(Line::Own(format!(
-            "  other computed attributes: {}",
-            crate::spelling::words(computed)
-        )));
-    }
-    lines
+    let mut all = columns::attributes(&rows, sheet.detail);
+    all.extend(shared);
+    all
 }
 
 fn depth(row: &Row) -> usize {

@@ -2,7 +2,7 @@
 
 use super::Line;
 use crate::prose;
-use crate::row::{Detail, Quote};
+use crate::row::{Detail, Quote, Row};
 use std::collections::HashMap;
 
 /// A shorter passage is easier to read again than to look up.
@@ -58,6 +58,12 @@ impl Passage {
             sentence.push('…');
         }
     }
+}
+
+pub fn passages(row: &Row, indent: &str, detail: Detail) -> Vec<Line> {
+    let quotes = row.quotes.iter();
+    let passages = quotes.filter_map(|quote| Passage::of(quote, indent, detail));
+    passages.map(Line::Quoted).collect()
 }
 
 /// What the text calls a quote's `source`, whose short name the JSON has.

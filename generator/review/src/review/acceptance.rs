@@ -24,6 +24,9 @@ pub struct Verdict {
     /// The clauses of the changed rows that a brief sheet lacks. Only the verdict of an edit has them.
     #[serde(skip)]
     pub(super) fine_print: BTreeSet<String>,
+    /// The shorter wording of their other clauses.
+    #[serde(skip)]
+    pub(super) rewordings: BTreeMap<String, String>,
 }
 
 /// What may change without failing the check.

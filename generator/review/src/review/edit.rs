@@ -30,9 +30,14 @@ impl Verdict {
             let rows = changed
                 .take(MOST_SHORTENED)
                 .flat_map(|one| review.rows(one, Detail::Brief));
-            verdict
-                .fine_print
-                .extend(rows.flat_map(|row| row.fine_print.into_iter().chain(row.unsaid)));
+            for row in rows {
+                verdict.fine_print.extend(row.fine_print);
+                verdict.fine_print.extend(row.unsaid);
+                let clauses = row.shortened.into_iter();
+                verdict
+                    .rewordings
+                    .extend(clauses.map(|clause| (clause.text, clause.brief)));
+            }
         }
         verdict
     }
@@ -65,7 +70,7 @@ impl Verdict {
                     change.fields.clear();
                 } else if is_stated(change) {
                     change.fields.clear();
-                    keep_differing_clauses(change, &self.fine_print);
+                    keep_differing_clauses(change, &self.fine_print, &self.rewordings);
                 }
             }
         }
@@ -104,13 +109,21 @@ fn drop_members_of_new_objects(changes: &mut Vec<Change>) {
 }
 
 /// Makes `…; forces replacement` and `…` of `string, required; forces replacement` and `string, required`.
-fn keep_differing_clauses(change: &mut Change, fine_print: &BTreeSet<String>) {
+fn keep_differing_clauses(
+    change: &mut Change,
+    fine_print: &BTreeSet<String>,
+    rewordings: &BTreeMap<String, String>,
+) {
     let clauses = |text: &Option<String>| {
         let all = text.iter().flat_map(|text| text.split("; "));
-        Vec::from_iter(
-            all.filter(|one| !fine_print.contains(*one))
-                .map(str::to_owned),
-        )
+        all.filter(|clause| !fine_print.contains(*clause))
+            .map(|clause| {
+                rewordings
+                    .get(clause)
+                    .map_or(clause, String::as_str)
+                    .to_owned()
+            })
+            .collect::<Vec<_>>()
     };
     let (before, now) = (clauses(&change.before), clauses(&change.now));
     let only_in = |own: &[String], other: &[String]| {

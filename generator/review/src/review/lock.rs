@@ -2,6 +2,7 @@
 
 use super::{Review, Subject};
 use crate::behaviour::{Behaviour, Parts};
+use crate::clause::Clause;
 use crate::decisions::{Managed, Unmanaged};
 use crate::row::{LOCK, Label, Row};
 use crate::spelling::first_words;
@@ -42,11 +43,12 @@ impl<'a> Review<'a> {
         if differences.is_empty() {
             return None;
         }
-        let text = format!(
-            "until you generate it again, the existing provider {}",
-            differences.join(", and ")
-        );
-        Some(Row::new(Label::Note, LOCK, &text))
+        let differences = differences.join(", and ");
+        let text = format!("until you generate it again, the existing provider {differences}");
+        let brief = format!("not released yet: the existing provider {differences}");
+        let mut row = Row::new(Label::Note, LOCK, &text);
+        row.shortened.push(Clause::reworded(&text, &brief));
+        Some(row)
     }
 
     /// The names of those `subjects` from which the locked provider differs.

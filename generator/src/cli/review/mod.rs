@@ -1,9 +1,11 @@
 //! `gen review`: prints sheets, accepts them, or checks that all are accepted. `record_file` reads and writes the record,
+//! `overview` prints the status around the provider's sheet,
 //! `answers` writes repairs and dismissals, `check` prints the result of `--check`, and `counts` reports the record for other commands.
 
 mod answers;
 mod check;
 mod counts;
+mod overview;
 mod page;
 mod record_file;
 
@@ -12,10 +14,13 @@ pub use page::sheets;
 pub use record_file::read as read_record;
 
 use super::arguments::{Format, InputArguments};
+use super::status::Status;
 use super::{DONE, WRONG, input, install, project, proofs, report, whole_file};
 use crate::files::Problem;
 use crate::report::{Analysis, one_line};
-use gen_review::{Detail, Output, Review, Sheet, Subject};
+use gen_review::findings::Findings;
+use gen_review::{Detail, Output, Review, Sheet, SheetKind, Subject};
+use overview::Overview;
 use serde_json::json;
 use std::collections::BTreeSet;
 use std::io::IsTerminal as _;
@@ -23,7 +28,7 @@ use std::path::Path;
 
 const EXAMPLES: &str = "\
 Examples:
-  gen review                      # the provider's sheet, with all resources, the riskiest first
+  gen review                      # the status of each resource, the questions, and the provider's sheet
   gen review pet owner            # their sheets, or what has changed since they were accepted
   gen review pet.address          # all members of one attribute
   gen review /pets                # the unused operations at a path and below it
@@ -124,11 +129,12 @@ fn review(arguments: &Arguments, analysis: &Analysis) -> Result<u8, Problem> {
     } else {
         Detail::Brief
     };
-    let sheets = review.sheets(&subjects, detail);
+    let findings = review.findings(&subjects);
+    let sheets = review.sheets_with(&subjects, &findings, detail);
     match input.format {
         Format::Json => print_json(&sheets, arguments),
         Format::Text | Format::Markdown | Format::Html => {
-            report::out(&gen_review::text(&sheets, output()))
+            report::out(&text(input, analysis, &findings, &sheets, detail)?)
         }
     }
     let may_ask = !arguments.answers.no_input
@@ -139,6 +145,32 @@ fn review(arguments: &Arguments, analysis: &Analysis) -> Result<u8, Problem> {
         report::problem(&problem, input.format);
     }
     Ok(DONE)
+}
+
+/// The provider's sheet comes with the status of all types.
+fn text(
+    input: &InputArguments,
+    analysis: &Analysis,
+    findings: &Findings,
+    sheets: &[Sheet],
+    detail: Detail,
+) -> Result<String, Problem> {
+    let text = gen_review::text(sheets, output());
+    let Some(sheet) = sheets
+        .iter()
+        .find(|sheet| sheet.kind == SheetKind::Provider)
+    else {
+        return Ok(text);
+    };
+    let overview = Overview {
+        input,
+        model: &analysis.model,
+        status: &Status::of_analysis(input, analysis, findings)?,
+        findings,
+        sheet,
+        detail,
+    };
+    Ok(overview.around(&text))
 }
 
 fn output() -> Output {
@@ -201,7 +233,7 @@ fn unknown(name: &str, nearest: Option<String>) -> Problem {
     Problem {
         sentence: format!("there is no {what} `{}`", one_line(name)),
         help: guess.unwrap_or_default()
-            + "`gen review` without a name lists the resources, candidates and unused paths",
+            + "`gen review --full` lists the resources, candidates and unused paths",
     }
 }
 

@@ -156,6 +156,11 @@ impl TypeStatus {
         self.review != State::Reviewed
     }
 
+    /// Whether it is unproven, and no reason excuses that.
+    pub fn needs_test(&self) -> bool {
+        self.is_unproven() && self.live.as_ref().is_some_and(|live| live.waiver.is_none())
+    }
+
     /// Whether it is a resource that has not passed the live test as it is now.
     pub fn is_unproven(&self) -> bool {
         self.live

@@ -10,9 +10,9 @@ use super::{Status, TypeStatus};
 use crate::cli::report::count;
 use crate::report::one_line;
 use gen_live::{RecordedVerdict, Summary};
-use gen_review::{State, Table};
+use gen_review::{Risks, State, Table};
 use serde::Serialize;
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 /// The words of one row. A cell is empty if there is nothing to report.
 #[derive(Debug, Serialize)]
@@ -38,8 +38,29 @@ impl Status {
 
     /// Another type has a row only if there is more to report than its review. The rest are counted.
     pub fn table(&self) -> String {
-        let (listed, counted): (Vec<&TypeStatus>, Vec<&TypeStatus>) =
-            self.types.iter().partition(|status| status.has_row());
+        self.table_with_risks(&[])
+    }
+
+    /// The types in the order of `risks`, and then the others.
+    pub fn ranked(&self, risks: &[Risks]) -> Vec<&TypeStatus> {
+        let names = risks.iter().map(|risks| risks.type_name.as_str());
+        let ranks: BTreeMap<&str, usize> = names.zip(0..).collect();
+        let mut types: Vec<&TypeStatus> = self.types.iter().collect();
+        types.sort_by_key(|status| {
+            ranks
+                .get(status.address.as_str())
+                .copied()
+                .unwrap_or(usize::MAX)
+        });
+        types
+    }
+
+    /// Like [`Self::table`], with the `risks` of the resources that need a review.
+    pub fn table_with_risks(&self, risks: &[Risks]) -> String {
+        let (listed, counted): (Vec<&TypeStatus>, Vec<&TypeStatus>) = self
+            .ranked(risks)
+            .into_iter()
+            .partition(|status| status.has_row());
         let since = format!("SINCE {}", self.last_release.as_deref().unwrap_or_default());
         let mut table = Table::new(&[
             "RESOURCE",
@@ -49,6 +70,7 @@ impl Status {
             "WAIVED",
             "PAGE",
             since.as_str(),
+            "RISKS",
         ]);
         for status in listed {
             let cells = status.cells();
@@ -60,6 +82,7 @@ impl Status {
                 cells.waived,
                 cells.page,
                 cells.changes,
+                status.risks_cell(risks),
             ]);
         }
         let lines = table.lines().into_iter().chain(other_types(&counted));
@@ -96,6 +119,13 @@ impl TypeStatus {
             waived: unless_zero(waived),
             page: page.to_owned(),
             changes: self.changes_cell(),
+        }
+    }
+
+    fn risks_cell(&self, risks: &[Risks]) -> String {
+        match risks.iter().find(|risks| risks.type_name == self.address) {
+            Some(risks) if self.is_unreviewed() => risks.reasons.join("; "),
+            _ => String::new(),
         }
     }
 
