@@ -137,7 +137,7 @@ part_hazards() {
 }
 
 part_commands() {
-  needs programs linted_tests
+  needs programs browser linted_tests
   check "the slow tests of commands" ignored_tests commands
 }
 

@@ -18,6 +18,16 @@ provide_histories() {
 
 provide_musl() { step "the target of a static gen" .ci/install-musl; }
 
+provide_browser() {
+  if ! command -v chromium >/dev/null && ((EUID == 0)); then
+    step "Chromium" sh -c 'apt-get update --quiet && apt-get install --yes --quiet --no-install-recommends chromium'
+  fi
+  if ! command -v chromium >/dev/null || ! command -v npm >/dev/null; then
+    echo "This part needs chromium and Node.js 26 on the PATH." >&2
+    return 1
+  fi
+}
+
 provide_cross_tools() { step "compilers and emulators for other platforms" .ci/cross/install; }
 
 # The wrapper stays set for the tests, which call Cargo and would otherwise compile the workspace again.

@@ -74,7 +74,6 @@ function types(selected) {
   return shown.map(type => disclosure(
     [element("b", element("code", type.address)), element("span.faint", type.mode.replace("_", " ")), type.confidence && badge(type.confidence)],
     () => [
-      sheetOf(type.address) && element("div.steps", link(`#sheets/${type.address}`, "Its sheet"), sheetBadges(sheetOf(type.address))),
       type.doubts.length && [element("h2", "Questions"), type.doubts.map(doubt)],
       element("h2", "Attributes"), attributeTree(type.schema, found),
       element("h2", "Operations"),
@@ -84,10 +83,7 @@ function types(selected) {
     type.address === selected || shown.length === 1));
 }
 
-const providerSheet = coverage.sheets?.find(sheet => sheet.kind === "provider");
-const providerQuestions = providerSheet?.questions.filter(entry => !entry.resources.length) ?? [];
 const findings = [
-  ...providerQuestions.map(entry => ({ name: "provider", kind: "doubtful", body: () => question(entry) })),
   ...Object.entries(coverage.candidates).map(([name, one]) => ({
     name, kind: "not_generated",
     body: () => [one.doubts.map(doubt), element("p", prose(`\`gen review ${name}\` shows what it would do, and the line that generates it.`))],
@@ -96,98 +92,6 @@ const findings = [
 ];
 const review = () => findings.filter(one => admits(one.kind) && matches(one.name)).map(one =>
   disclosure([element("b", element("code", one.name)), element("span.badge.medium", one.kind.replace("_", " "))], one.body, true));
-
-const REVIEW_STATES = { reviewed: "reviewed", changed: "changed since its review", unreviewed: "not reviewed" };
-const allSheets = coverage.sheets ?? [];
-const sheetOf = address => allSheets.find(sheet => sheet.name === address);
-const counted = (number, noun) => `${number} ${noun}${number === 1 ? "" : "s"}`;
-const sheetBadges = sheet => [
-  element(`span.badge.${sheet.state}`, REVIEW_STATES[sheet.state]),
-  sheet.proven && element("span.badge.passed", "proven on a real server"),
-  sheet.questions.length && element("span.badge.medium", counted(sheet.questions.length, "question")),
-];
-
-function table(headings, rows) {
-  const heading = (scope, ...children) => Object.assign(element("th", children), { scope });
-  const line = ([first, ...cells]) => element("tr", heading("row", first), cells.map(cell => element("td", cell)));
-  return rows.length && element("table",
-    element("thead", element("tr", headings.map(text => heading("col", text)))),
-    element("tbody", rows.map(line)));
-}
-
-function quotation({ source, sentences }) {
-  const SHOWN = 3;
-  const rest = sentences.slice(SHOWN);
-  return sentences.length && element("blockquote",
-    source && element("span.faint", `${source}: `), prose(sentences.slice(0, SHOWN).join(" ")),
-    rest.length && disclosure(element("span.faint", counted(rest.length, "more sentence")), () => prose(rest.join(" "))));
-}
-
-// As `heading` in the review's row.rs.
-const HEADINGS = {
-  find: "lookup", gone: "deleted", states: "status", import: "import ID", unread: "drift", unsent: "not sent",
-  dropped: "omitted", shared: "overlap", scheme: "security", scope: "argument", other: "other types",
-};
-
-function decisionCells(row) {
-  const isAttribute = row.label === "attribute";
-  const target = row.label === "resource" && sheetOf(row.subject);
-  return [
-    isAttribute ? element("code", row.subject) : HEADINGS[row.label] ?? row.label,
-    [
-      element("div", target ? link(`#sheets/${target.name}`, row.text) : prose(row.text)),
-      row.details.length && element("ul", row.details.map(detail => element("li", prose(detail)))),
-    ],
-    [row.title && element("blockquote", element("b", row.title)), row.quotes.map(quotation)],
-  ];
-}
-
-function changeCells(change) {
-  const isReworded = change.before !== change.now;
-  const fieldValue = value => value === null || value === undefined ? "(default)" : JSON.stringify(value);
-  const side = (key, sentences) => [
-    element("div", prose(change[key] ?? "(absent)")),
-    (change.fields ?? []).map(field => element("div", element("code.faint", `${field.field}: ${fieldValue(field[key])}`))),
-    quotation({ sentences }),
-  ];
-  const causes = [
-    change.schema && "The document gives it another type, requirement or value.",
-    change.decision && !isReworded && !change.fields && "A member, or a value that is not printed, is decided otherwise.",
-  ];
-  return [
-    change.row,
-    side("before", change.removed_sentences),
-    [side("now", change.added_sentences), causes.filter(Boolean).map(cause => element("p.faint", cause))],
-  ];
-}
-
-const question = ({ id, message, repair, dismissal }) =>
-  element("div.question", reason({ rule: id, because: message }), repair.map(line => labelled("Repair", line)), labelled("Dismiss", dismissal));
-
-function sheetBody(sheet) {
-  const decisions = (title, rows) => table([title, "The provider", "The document"], rows.map(decisionCells));
-  return [
-    table(["Changed", "As accepted", "Now"], sheet.changes.map(changeCells)),
-    sheet.questions.map(question),
-    decisions("Topic", sheet.rows.filter(row => row.label !== "attribute")),
-    decisions("Attribute", sheet.rows.filter(row => row.label === "attribute")),
-  ];
-}
-
-function sheets(selected) {
-  const isFound = row => matches(row.subject, row.text, row.title, ...row.details, ...row.quotes.flatMap(quote => quote.sentences));
-  const shown = allSheets.filter(sheet => admits(sheet.state, sheet.kind) && (matches(sheet.name) || sheet.rows.some(isFound)));
-  return shown.map(sheet => disclosure(
-    [element("b", element("code", sheet.name)), element("span.faint", sheet.kind.replace("_", " ")), sheetBadges(sheet)],
-    () => sheetBody(sheet),
-    sheet.name === selected || shown.length === 1));
-}
-
-function reviewTotal() {
-  const count = state => allSheets.filter(sheet => sheet.state === state).length;
-  const states = Object.entries(REVIEW_STATES).map(([state, text]) => element(`span.${state}`, element("b", `${count(state)}`), ` ${text}`));
-  return element("p", element("span", "Sheets:"), states);
-}
 
 const STEPS = ["create", "plan", "update", "remove", "rename", "reference", "import", "drift", "data_source", "list", "destroy", "disappears"];
 const FAULTS = { document: "fault of the document", values: "needs other values", server: "refused by the server", parent: "fault of a parent", gen: "limit of gen" };
@@ -232,7 +136,6 @@ const views = [
   ...coverage.live ? [{ name: "live", title: `Live test ${Object.keys(coverage.live.resources).length}`, filters: ["passed", "incomplete", "failed", "skipped"], rows: live }] : [],
   { name: "operations", title: `Operations ${coverage.operations.length}`, filters: STATUSES, rows: operations },
   { name: "types", title: `Types ${coverage.types.length}`, filters: ["resource", "data_source", "action", "ephemeral_resource", "high", "medium", "low"], rows: types },
-  ...coverage.sheets ? [{ name: "sheets", title: `Sheets ${coverage.sheets.length}`, filters: [...Object.keys(REVIEW_STATES), ...new Set(allSheets.map(sheet => sheet.kind))], rows: sheets }] : [],
   { name: "review", title: `Questions ${findings.length}`, filters: ["not_generated", "doubtful"], rows: review },
 ];
 
@@ -255,6 +158,5 @@ function navigate() {
 document.getElementById("total").append(
   bar(coverage.total),
   element("p", element("span", "Operations:"), STATUSES.map(status => element(`span.${status}`, element("b", `${coverage.total[status]}`), ` ${status}`))));
-if (allSheets.length) document.getElementById("total").append(reviewTotal());
 addEventListener("hashchange", navigate);
 navigate();

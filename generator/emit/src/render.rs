@@ -8,7 +8,7 @@
 //! | What does a crate need to be published? | `publishing`, `page_size` |
 //! | Which hand-written files does it include? | `handwritten`, `shared_modules` |
 //! | Which files of a crate without a record are generated? | `unrecorded` |
-//! | How is the coverage report printed? | `coverage` |
+//! | How are the pages of `gen report` and of a live test printed? | `report`, `coverage` |
 
 mod coverage;
 mod handwritten;
@@ -16,13 +16,13 @@ mod hook_tests;
 mod lifecycle;
 mod page_size;
 mod publishing;
+pub mod report;
 mod shared_modules;
 mod types;
 mod unrecorded;
 mod workers;
 
 pub use coverage::coverage_page;
-pub use coverage::coverage_page_with_sheets;
 pub use page_size::PageSizes;
 pub use publishing::REGISTRY_MANIFEST;
 pub use unrecorded::paths_of_model;

@@ -48,7 +48,9 @@ pub use fix::scope::Searches;
 pub use forecast::{Forecast, InvalidValues};
 pub use log::Log;
 pub use options::{Options, Selection};
-pub use report::{Comparison, Record, RecordedCheck, RecordedVerdict, Report, Summary, Waiver};
+pub use report::{
+    Comparison, Evidence, Failures, Record, RecordedCheck, RecordedVerdict, Report, Summary, Waiver,
+};
 pub use server::{Journal, Store};
 
 use context::Context;

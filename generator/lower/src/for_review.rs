@@ -25,6 +25,7 @@ pub mod lexicon {
 }
 
 pub use crate::lower::attribute::unordered::seems_ordered;
+pub use crate::lower::decided::{is_replaced_by_mapping, is_shown_by_mapping};
 pub use crate::lower::lint::unused_operations::IGNORED;
 
 pub mod tasks {

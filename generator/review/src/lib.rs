@@ -37,8 +37,9 @@ use gen_lower::report;
 use gen_model::{diagnostic, model, naming, source};
 
 pub use behaviour::Behaviour;
+pub use decisions::may_replace;
 pub use evidence::near_operations;
-pub use print::{Output, text};
+pub use print::{Output, changes_text, introduction, text};
 pub use record::{Change, Record};
 pub use review::{Review, Subject, Verdict};
 pub use row::{Detail, Quote};

@@ -12,6 +12,7 @@ Examples:
   gen explain pet                # see why, and what to write to change it
   gen coverage                   # see what is used and what is not
   gen install                    # use the provider with Terraform, without Rust
+  gen report                     # see in a browser whether it is ready for a release
   gen package --version 1.0.0    # write a release for a registry or a mirror
   gen provider                   # write the crate
   gen diff --spec new.yaml       # see what a new document would change";
@@ -63,6 +64,8 @@ pub enum Command {
     Guide(super::guide::Arguments),
     /// Show what each resource will do, beside what the document says
     Review(super::review::Arguments),
+    /// Write one HTML page that shows whether the provider is ready for a release, with all sheets
+    Report(super::html_report::Arguments),
     /// Merge a line into the mapping or the overrides, and show what changes
     Set(super::set::Arguments),
     /// Write the instructions with which a coding assistant reviews a draft

@@ -1,9 +1,7 @@
 //! `gen coverage`: reports which operations of the document are used, ignored and unused, which pages need a review, and the open questions.
 
 use super::arguments::{Format, InputArguments, formats};
-use super::{DONE, WRONG, findings, input, project, report, status};
-use crate::model::{Confidence, Doubt};
-use crate::render::coverage_page_with_sheets;
+use super::{DONE, WRONG, findings, html_report, input, project, report, status};
 use crate::report::{Coverage, one_line};
 use crate::view::PageFinding;
 use gen_review::findings::{Entry, Findings, of_provider};
@@ -12,7 +10,6 @@ const EXAMPLES: &str = "\
 Examples:
   gen coverage
   gen coverage --verbose   # with every registry page that needs a review
-  gen coverage --format html > coverage.html
   gen coverage --strict    # exit 1 while an operation is neither used nor ignored";
 
 #[derive(Debug, clap::Args)]
@@ -75,29 +72,10 @@ pub fn run(Arguments { input }: &Arguments) -> u8 {
             questions,
             provider_questions,
         }),
-        Format::Html => match coverage_page_with_sheets(
-            &with_findings(coverage, &found),
-            &super::review::sheets(input, &analysis, &found),
-        ) {
-            Ok(page) => report::out(&page),
+        Format::Html => match html_report::page(input, &analysis, &found) {
+            Ok(page) => report::out(&page.html),
             Err(problem) => return report::problem(&problem, input.format),
         },
     }
     report::enforce_strict(input, passes_strict, DONE)
-}
-
-/// The page lists a resource's questions in place of its doubts.
-fn with_findings(mut coverage: Coverage, findings: &Findings) -> Coverage {
-    let mut by_resource = findings.by_resource();
-    for one in &mut coverage.types {
-        let own = by_resource.remove(&one.address).into_iter().flatten();
-        let doubts = own.map(|finding| Doubt {
-            rule: finding.id,
-            because: finding.message,
-            confidence: Confidence::High,
-            alternatives: [finding.repair, vec![finding.dismissal]].concat(),
-        });
-        one.doubts = doubts.collect();
-    }
-    coverage
 }

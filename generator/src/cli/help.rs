@@ -3,9 +3,9 @@
 use clap::{Arg, Command};
 
 /// The main commands, in the order of `gen --help`: those of the manual's tour come first.
-const MAIN: [&str; 15] = [
-    "init", "review", "set", "guide", "skill", "test", "install", "mock", "package", "provider",
-    "diff", "explain", "coverage", "preview", "import",
+const MAIN: [&str; 16] = [
+    "init", "review", "set", "guide", "skill", "test", "install", "mock", "report", "package",
+    "provider", "diff", "explain", "coverage", "preview", "import",
 ];
 
 /// The commands that few users need.

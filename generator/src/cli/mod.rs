@@ -14,8 +14,9 @@
 //! | What do `--sdk`, `--beside` and `--watch` do? | `sdk`, `beside`, `watch` |
 //! | Which hand-written code is missing, or has changed? | `stubs`, `hand_written`, `rust_code` |
 //! | How are results printed? | `report`, `overview`, `findings`, `progress` |
-//! | Is each type reviewed, tested and ready for a release? | `status` |
+//! | Is each type reviewed, tested and ready for a release? | `status`, and `html_report` for `gen report` |
 //! | Which resources have changed since their live test? | `proofs` |
+//! | Where is the evidence of its failures? | `failures_file` |
 //! | How are a user's other files read and written? | `yaml_file`, `whole_file` |
 
 mod arguments;
@@ -25,10 +26,12 @@ mod coverage;
 mod crate_lock;
 mod diff;
 mod explain;
+mod failures_file;
 mod findings;
 mod guide;
 mod hand_written;
 mod help;
+mod html_report;
 mod import;
 mod init;
 mod input;
@@ -119,6 +122,7 @@ fn run(origin: sdk::Origin<'_>) -> Result<u8, clap::Error> {
         Command::Uninstall(arguments) => uninstall::run(&arguments),
         Command::Guide(arguments) => guide::run(&arguments),
         Command::Review(arguments) => review::run(&arguments),
+        Command::Report(arguments) => html_report::run(&arguments),
         Command::Set(arguments) => set::run(&arguments),
         Command::Skill(arguments) => skill::run(&arguments),
         Command::Schema => print::schema(),
@@ -140,6 +144,7 @@ fn complete(command: &mut Command) -> Result<(), u8> {
         Command::Package(arguments) if arguments.crate_folder.is_some() => Ok(()),
         Command::Package(arguments) => project::complete_for_writing(&mut arguments.input),
         Command::Review(arguments) => project::complete(&mut arguments.input),
+        Command::Report(arguments) => project::complete(&mut arguments.input),
         Command::Set(arguments) => project::complete(&mut arguments.input),
         Command::Init(arguments) => project::complete_for_draft(&mut arguments.input),
         Command::Diff(arguments) => diff::complete(arguments),
@@ -164,7 +169,9 @@ fn command() -> clap::Command {
         command.mut_arg("beside", |beside| beside.hide(true).value_parser(refuse))
     };
     let mut all = Arguments::command();
-    for name in ["coverage", "explain", "mock", "review", "set", "test"] {
+    for name in [
+        "coverage", "explain", "mock", "report", "review", "set", "test",
+    ] {
         all = all.mut_subcommand(name, without_old_provider);
     }
     help::arranged(all)

@@ -47,7 +47,7 @@ fn text_of_the_document_stays_text_in_every_format() {
         }
     }
     let page = project.text("coverage --format html");
-    assert_eq!(page.matches("</script").count(), 2);
+    assert_eq!(page.matches("</script").count(), 1);
     assert!(!page.contains("<img") && !page.contains("://"));
 }
 

@@ -43,7 +43,7 @@ fn the_commands_that_few_need_are_listed_apart_and_stay_documented() {
     let help = printed("-h");
     assert_eq!(listed(&help, "\nOther commands:\n"), OTHER_COMMANDS);
     let main = listed(&help, "\nCommands:\n");
-    assert_eq!(main.len(), 16, "{help}");
+    assert_eq!(main.len(), 17, "{help}");
     let (manual, completions) = (printed("man"), printed("completions fish"));
     for name in OTHER_COMMANDS {
         assert!(!main.contains(&name), "{help}");

@@ -11,6 +11,7 @@ mod examples;
 mod expressions;
 mod fix;
 mod hooks;
+mod html_report;
 mod in_use;
 mod kept_lines;
 mod leftovers;

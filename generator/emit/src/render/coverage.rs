@@ -1,4 +1,4 @@
-//! The coverage report as one HTML page.
+//! The result of a live test, with the coverage report, as one HTML page.
 
 use crate::files::Problem;
 use crate::report::Coverage;
@@ -8,23 +8,7 @@ use handlebars::{Handlebars, no_escape};
 /// # Errors
 /// Only a bug in `gen`.
 pub fn coverage_page(coverage: &Coverage) -> Result<String, Problem> {
-    coverage_page_with_sheets::<()>(coverage, &[])
-}
-
-/// `sheets` are those of the review, as its JSON has them.
-pub fn coverage_page_with_sheets<S: serde::Serialize>(
-    coverage: &Coverage,
-    sheets: &[S],
-) -> Result<String, Problem> {
-    #[derive(serde::Serialize)]
-    struct Data<'a, T> {
-        #[serde(flatten)]
-        coverage: &'a Coverage,
-        #[serde(skip_serializing_if = "<[_]>::is_empty")]
-        sheets: &'a [T],
-    }
-    let data = serde_json::to_string(&Data { coverage, sheets })
-        .map_err(|error| Problem::bug(&error.to_string()))?;
+    let data = serde_json::to_string(coverage).map_err(|error| Problem::bug(&error.to_string()))?;
     let view = serde_json::json!({
         "provider": coverage.provider,
         // Inside a script element HTML knows no escapes, and `</script` or `<!--` would end it.

@@ -46,6 +46,7 @@ pub use provider::auth::Carrier;
 pub use provider::auth::{AuthMapping, FLOWS, Variables};
 pub use provider::beside::{BesideMapping, PlatformMapping};
 pub use provider::custom::CustomMapping;
+pub use provider::declined::Dismissal;
 pub use provider::defaults::{Collection, Collections, Defaults, ServerDefaults};
 pub use provider::hooks::{ArgumentMapping, HooksMapping};
 pub use provider::lint::Lint;

@@ -13,7 +13,7 @@ pub(super) mod auth;
 pub(super) mod beside;
 mod connection;
 pub(super) mod custom;
-mod declined;
+pub(super) mod declined;
 mod default_values;
 pub(super) mod defaults;
 mod generate;

@@ -11,11 +11,13 @@
 //! | What is announced during the run? | `verdicts` |
 //! | How is the report printed? | `text`, `junit` |
 //! | What has changed since an earlier run? | `record` |
+//! | What is kept of a failure for `gen report`? | `failures` |
 
 mod adaptations;
 mod advice;
 mod causes;
 mod excerpt;
+mod failures;
 mod hooks;
 mod junit;
 mod record;
@@ -23,6 +25,7 @@ mod resource;
 mod text;
 mod verdicts;
 
+pub use failures::{Evidence, Failures};
 pub use record::{Comparison, Record, RecordedCheck, RecordedVerdict, Summary, Waiver};
 pub use verdicts::{Save, Verdicts};
 

@@ -317,6 +317,19 @@ pub fn on_attribute(attribute: &Attribute, aspect: Aspect) -> bool {
     attribute.has_any_mapped(keys)
 }
 
+/// Whether plans show the value because of `sensitive: false`, or because the suspicion of a secret is dismissed.
+pub fn is_shown_by_mapping(attribute: &Attribute) -> bool {
+    if attribute.sensitive || attribute.write_only {
+        return false;
+    }
+    on_attribute(attribute, Aspect::Sensitivity) || attribute.is(Fact::DismissedSecret)
+}
+
+/// Of an argument that forces replacement.
+pub fn is_replaced_by_mapping(attribute: &Attribute) -> bool {
+    on_attribute(attribute, Aspect::Replacement)
+}
+
 /// Like [`on_attribute`], but any entry or rule counts that undoes conventions.
 pub fn by_mention(attribute: &Attribute, aspect: Aspect) -> bool {
     is_undone(attribute) || on_attribute(attribute, aspect)

@@ -42,7 +42,7 @@ mod body;
 pub(crate) mod cascades;
 mod context;
 mod data_source;
-mod decided;
+pub(crate) mod decided;
 mod field;
 mod identity;
 mod invocation;

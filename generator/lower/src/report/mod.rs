@@ -5,7 +5,7 @@ mod entity;
 mod explain;
 mod summary;
 
-pub use coverage::{Coverage, Status};
+pub use coverage::{Counts, Coverage, Operation, Status, Use};
 pub use explain::{Explanation, Unknown, explain};
 
 use crate::diagnostic::{Diagnostic, harmless};

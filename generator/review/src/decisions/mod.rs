@@ -30,6 +30,7 @@ mod writes;
 
 pub use attributes::Shapes;
 pub use provider::rows as provider;
+pub use summaries::may_replace;
 pub use unmanaged::{Definition, Unmanaged};
 pub use unmanaged_rows::{missing_pagination, rows as unmanaged_rows};
 

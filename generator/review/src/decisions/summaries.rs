@@ -146,7 +146,7 @@ fn unread(managed: Managed<'_>, attributes: &[Decided<'_>]) -> Option<Row> {
     (!names.is_empty()).then(|| Row::new(Label::Unread, "", &text).with_weight(Weight::Minor))
 }
 
-fn may_replace(attribute: &Attribute) -> bool {
+pub fn may_replace(attribute: &Attribute) -> bool {
     attribute.presence.is_argument() && (attribute.replaces || !attribute.replaces_when.is_empty())
 }
 

@@ -168,12 +168,13 @@ fn of_analysis(analysis: &Analysis, is_wanted: &dyn Fn(&str) -> bool) -> Vec<Que
 fn unmatched(analysis: &Analysis, of_types: &[Question]) -> Vec<String> {
     let credentials = provider::questions(analysis);
     let mut lines = Vec::new();
-    for (name, ids) in analysis.mapping.dismissed_questions() {
+    for (name, dismissals) in analysis.mapping.dismissed_questions() {
         let all = of_types.iter().chain(&credentials);
         let own = all.filter(|one| name == ALL || one.name == *name);
         let known = BTreeSet::from_iter(own.flat_map(Question::ids));
-        let unknown = ids
+        let unknown = dismissals
             .iter()
+            .map(|dismissal| &dismissal.id)
             .filter(|id| !known.contains(id) && !secrets::is_read_by_lowering(analysis, name, id));
         lines.extend(unknown.map(|id| format!("{name}: {id}")));
     }

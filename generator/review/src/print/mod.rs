@@ -10,6 +10,7 @@ mod outline;
 mod quotes;
 
 pub(crate) use changes::GAP;
+pub use quotes::introduction;
 
 use crate::row::Detail;
 use crate::sheet::{Sheet, SheetKind, State};
@@ -31,6 +32,11 @@ enum Line {
     /// The words of `gen`.
     Own(String),
     Quoted(quotes::Passage),
+}
+
+/// How a sheet differs from the accepted one.
+pub fn changes_text(changes: &[crate::record::Change]) -> String {
+    quotes::print(&changes::lines(changes))
 }
 
 pub fn text(sheets: &[Sheet], output: Output) -> String {

@@ -67,7 +67,7 @@ pub fn passages(row: &Row, indent: &str, detail: Detail) -> Vec<Line> {
 }
 
 /// What the text calls a quote's `source`, whose short name the JSON has.
-fn introduction(source: &str) -> String {
+pub fn introduction(source: &str) -> String {
     match source {
         "create" | "read" | "update" | "tag" => format!("in the {source}"),
         "then" => "in a follow-up request".to_owned(),

@@ -6,7 +6,7 @@ use std::path::Path;
 
 const HEADER: &str =
     "# What `gen` and Terraform can write again, and states, which may have secrets.";
-const PATTERNS: [&str; 11] = [
+const PATTERNS: [&str; 12] = [
     ".terraform/",
     "terraform.d/",
     "registry.terraform.io/",
@@ -16,6 +16,7 @@ const PATTERNS: [&str; 11] = [
     "*.tfstate.*",
     SCHEMA_FILE,
     "gen-live-journal.json",
+    "/report.html",
     ".gen-*",
     "target/",
 ];

@@ -1,4 +1,4 @@
-//! The sheets of the coverage page, in the state that `gen review` gives them.
+//! The sheets of `gen report`, in the state that `gen review` gives them.
 
 use super::record_file;
 use crate::cli::arguments::InputArguments;

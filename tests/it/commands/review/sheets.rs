@@ -284,6 +284,6 @@ fn json_and_the_coverage_page_have_the_sheets() {
     );
     assert_has(
         &project.text("coverage --format html"),
-        &[r#""sentences":["A closed depot can still be read for 30 days."]"#],
+        &["A closed depot can still be read for 30 days.</blockquote>"],
     );
 }

@@ -169,18 +169,13 @@ fn the_coverage_page_has_the_state_of_each_sheet() {
         &format!("{MAPPING}    on_destroy: forget\n"),
     );
     let page = kilns.text("coverage --format html");
-    let (_, data) = page.split_once("type=\"application/json\">").expect("data");
-    let (data, _) = data.split_once("</script>").expect("its end");
-    let data: Value = serde_json::from_str(data).expect("JSON");
-    for (name, state) in [
-        ("acme", "unreviewed"),
+    for (address, state) in [
+        ("provider", "not read"),
         ("acme_kiln", "changed"),
-        ("data.acme_door", "reviewed"),
+        ("data.acme_door", "accepted"),
     ] {
-        let sheet = elements(&data["sheets"])
-            .iter()
-            .find(|sheet| sheet["name"] == name);
-        assert_eq!(sheet.expect(name)["state"], state, "{name}");
+        let sheet = crate::commands::report::sheet(&page, address);
+        assert_has(sheet, &[&format!("Review: {state}<")]);
     }
 }
 

@@ -11,21 +11,29 @@ const ALL: &str = "*";
 const QUESTION: &str = "a question with its reason, as in `{key.missing/id: REASON}`";
 const ELEMENT: &str = "an offer as its note names it, or a question with its reason";
 
+/// A question that needs no repair.
+#[derive(Clone, Debug)]
+pub struct Dismissal {
+    pub id: String,
+    pub reason: String,
+}
+
 impl Mapping {
     /// The offers under `declined`, by type name.
     pub fn declined_offers(&self) -> &BTreeMap<String, Placed<Vec<String>>> {
         &self.provider.hooks.declined
     }
 
-    /// The ids of the questions under `declined`, by type name or `*`.
-    pub fn dismissed_questions(&self) -> &BTreeMap<String, Vec<String>> {
+    /// The questions under `declined`, by type name or `*`.
+    pub fn dismissed_questions(&self) -> &BTreeMap<String, Vec<Dismissal>> {
         &self.provider.hooks.dismissed
     }
 
-    /// Those that apply to the type `name`.
+    /// The ids of those that apply to the type `name`.
     pub fn dismissals<'a>(&'a self, name: &str) -> impl Iterator<Item = &'a String> + use<'a> {
         let lists = [name, ALL].map(|name| self.dismissed_questions().get(name));
-        lists.into_iter().flatten().flatten()
+        let dismissals = lists.into_iter().flatten().flatten();
+        dismissals.map(|dismissal| &dismissal.id)
     }
 }
 
@@ -62,11 +70,14 @@ impl Reader<'_> {
         }
     }
 
-    fn dismissed(&mut self, reasons: &Tree, at: &Position) -> Vec<String> {
-        let mut ids = Vec::new();
+    fn dismissed(&mut self, reasons: &Tree, at: &Position) -> Vec<Dismissal> {
+        let mut dismissals = Vec::new();
         for (id, reason) in reasons.members() {
             match reason.as_str() {
-                Some(text) if !text.trim().is_empty() => ids.push(id.to_string()),
+                Some(text) if !text.trim().is_empty() => dismissals.push(Dismissal {
+                    id: id.to_string(),
+                    reason: text.to_owned(),
+                }),
                 _ => self.reject(
                     &at.child(id),
                     reason,
@@ -74,6 +85,6 @@ impl Reader<'_> {
                 ),
             }
         }
-        ids
+        dismissals
     }
 }

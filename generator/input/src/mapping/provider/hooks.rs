@@ -25,7 +25,7 @@ pub struct HooksMapping {
     /// `declined`, by type name.
     pub declined: BTreeMap<String, crate::mapping::Placed<Vec<String>>>,
     /// The findings under `declined`, by type name or `*`.
-    pub dismissed: BTreeMap<String, Vec<String>>,
+    pub dismissed: BTreeMap<String, Vec<crate::mapping::Dismissal>>,
     /// `provider.beside`
     pub beside: Option<super::beside::BesideMapping>,
     /// The `to` key of each entry of `provider.auth`.

@@ -1,7 +1,7 @@
 //! Reads and writes `live.record.yaml`, and decides by it whether a live test has succeeded.
 
 use super::{Arguments, problem};
-use crate::cli::{project, proofs, report, whole_file};
+use crate::cli::{failures_file, project, proofs, report, whole_file};
 use crate::files::Problem;
 use gen_live::{Comparison, Record, Report, Selection};
 use gen_model::model::Provider;
@@ -23,6 +23,10 @@ impl<'a> RecordFile<'a> {
         let is_needed = live.remaining && !arguments.record
             || path.exists() && !live.cleanup && live.replay.is_none();
         let record = is_needed.then(|| proofs::read_record(&path)).transpose()?;
+        if arguments.record {
+            // A damaged file must not stop the run after its first resource.
+            failures_file::read(&path)?;
+        }
         Ok(Self {
             arguments,
             path,
@@ -89,7 +93,7 @@ impl<'a> RecordFile<'a> {
             true => proofs::hook_code(model, &folder, name),
             false => None,
         };
-        self.edit(|record| {
+        self.edit(report, |record| {
             record.update(report, false);
             record.note_tested_with(report, model, &hooks);
             self.note_inputs(record);
@@ -97,14 +101,15 @@ impl<'a> RecordFile<'a> {
     }
 
     /// Changes the file as it is now, which may have the results of another run.
-    fn edit(&self, change: impl FnOnce(&mut Record)) -> Result<(), String> {
+    fn edit(&self, report: &Report, change: impl FnOnce(&mut Record)) -> Result<(), String> {
         let _turn = whole_file::take_turn(&self.path);
         let mut record = match self.path.exists() {
             true => proofs::read_record(&self.path).map_err(|problem| problem.sentence)?,
             false => Record::default(),
         };
         change(&mut record);
-        whole_file::write(&self.path, record.to_string())
+        whole_file::write(&self.path, record.to_string())?;
+        failures_file::update(&self.path, report)
     }
 
     /// Notes the inputs of this run, for the command that renews a stale proof. A path outside the record's folder is
@@ -155,7 +160,7 @@ impl<'a> RecordFile<'a> {
         if !self.arguments.record {
             return Ok(comparison.map_or(report.is_success(), |one| is_clean && !one.is_worse()));
         }
-        self.edit(|record| record.update(report, self.is_whole()))
+        self.edit(report, |record| record.update(report, self.is_whole()))
             .map_err(|why| problem(why, "check the folder and its permissions"))?;
         Ok(is_clean)
     }
