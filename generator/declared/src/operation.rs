@@ -61,6 +61,7 @@ pub(crate) fn operation(operation: &model::Operation) -> declared::Operation {
         wraps: text(&operation.wraps),
         unwraps: text(&operation.unwraps),
         media_type: text(&operation.media_type),
+        scim: operation.scim,
         brackets: operation.brackets,
         ..built
     }
@@ -110,6 +111,8 @@ fn parts(all: &BTreeMap<String, model::Part>) -> &'static [(&'static str, declar
         let part = match part {
             model::Part::File(media_type) => declared::file(text(media_type)),
             model::Part::Joined(separator) => declared::joined(text(separator)),
+            model::Part::Exploded => declared::exploded(),
+            model::Part::Brackets => declared::bracketed(),
             model::Part::Typed(media_type) => declared::typed(text(media_type)),
         };
         (text(name), part)

@@ -345,27 +345,22 @@ pub fn open(
     }
     let mut sink = Sink::default();
     let progress = Progress::start("reading the document");
-    let mut open = |path: &Path| match sources.read(path) {
-        Ok(number) => Some(number),
-        Err(diagnostic) => {
+    let mut open = |path: &Path, if_empty: Option<&str>| match (sources.read(path), if_empty) {
+        (Ok(number), _) => Some(number),
+        (Err(diagnostic), Some(help)) if Sources::is_about_nothing(&diagnostic) => {
+            sink.push(diagnostic.help(help));
+            None
+        }
+        (Err(diagnostic), _) => {
             sink.push(*diagnostic);
             None
         }
     };
-    let mut documents: Vec<_> = input.spec.iter().map(|path| open(path)).collect();
-    let overlays: Vec<_> = input.overlay.iter().map(|path| open(path)).collect();
-    let mapping = mapping_path.as_deref().map(|path| {
-        sources.read(path).map_or_else(
-            |message| {
-                sink.push(match Sources::is_about_nothing(&message) {
-                    true => message.help(mapping::NOTHING),
-                    false => *message,
-                });
-                None
-            },
-            Some,
-        )
-    });
+    let mut documents: Vec<_> = input.spec.iter().map(|path| open(path, None)).collect();
+    let overlays: Vec<_> = (input.overlay.iter())
+        .map(|path| open(path, Some(mapping::EMPTY_OVERLAY)))
+        .collect();
+    let mapping = (mapping_path.as_deref()).map(|path| open(path, Some(mapping::NOTHING)));
     if let (true, Some(Some(number))) = (documents.is_empty(), mapping) {
         documents.push(mapping::first_spec(&sources, number, &mut sink));
     }

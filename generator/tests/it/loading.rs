@@ -55,7 +55,7 @@ components:
     );
     let expected = [
         "these OpenAPI 3.2 fields are ignored: `additionalOperations`, `itemSchema`, `query`",
-        "parameter `q` is `in: querystring`, which is not supported",
+        "parameter `q` is `in: querystring`, which is supported only as a form with properties",
     ];
     assert_eq!(messages(&sink), expected);
     let calls: Vec<_> = api

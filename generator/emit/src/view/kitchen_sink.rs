@@ -236,6 +236,7 @@ pub fn provider(text: &str) -> Provider {
         wraps: text.to_owned(),
         unwraps: text.to_owned(),
         media_type: text.to_owned(),
+        scim: true,
         brackets: true,
         cookies: [(
             text.to_owned(),
@@ -246,6 +247,8 @@ pub fn provider(text: &str) -> Provider {
             (text.to_owned(), Part::File(text.to_owned())),
             (format!("{text}2"), Part::Typed(text.to_owned())),
             (format!("{text}3"), Part::Joined(text.to_owned())),
+            (format!("{text}4"), Part::Exploded),
+            (format!("{text}5"), Part::Brackets),
         ]
         .into(),
         content: Some(Whole::Text(text.to_owned())),

@@ -52,7 +52,7 @@ pub use provider::hooks::{ArgumentMapping, HooksMapping};
 pub use provider::lint::Lint;
 pub use provider::login::{LoginMapping, LoginStep};
 pub use provider::parameters::ParameterPlace;
-pub use provider::specs::{Spec, add_specs, first_spec, overlays};
+pub use provider::specs::{EMPTY_OVERLAY, Spec, add_specs, first_spec, overlays};
 pub use read::NOTHING;
 pub use read::include::{definitions, included, read};
 pub use resource::action::{ActionMapping, EphemeralMapping};

@@ -178,11 +178,19 @@ impl Api {
 
     /// Finds the schema with the `$anchor` `name` in a file.
     pub(super) fn anchor(&self, file: usize, name: &str) -> Option<Pointer> {
+        self.anchors_of(file).get(name).cloned()
+    }
+
+    pub(super) fn has_anchors(&self, file: usize) -> bool {
+        !self.anchors_of(file).is_empty()
+    }
+
+    fn anchors_of(&self, file: usize) -> Rc<Anchors> {
         let mut anchors = self.anchors.borrow_mut();
         let found = anchors
             .entry(file)
-            .or_insert_with(|| Rc::new(anchor::all(&self.sources.file(file).tree)));
-        found.get(name).cloned()
+            .or_insert_with(|| Rc::new(anchor::all(&self.sources.file(file))));
+        Rc::clone(found)
     }
 
     /// A synthetic position for the combination of `first` and `second`.

@@ -24,7 +24,8 @@ pub use document::security::{Flow, Mechanism, SecurityScheme, Way};
 pub use document::server::{Server, ServerVariable};
 pub use extension::{Families, LIST_KEY, is_known_extension};
 pub use operation::media_type::{WHOLE, commands};
-pub use operation::{catch_all, separator};
+pub use operation::catch_all;
+pub use operation::encoding::{FieldStyle, field_style};
 pub use overlay::apply as overlay;
 pub use schema::composition::all_of::Contradiction;
 pub use schema::composition::union::{Branch, Choice, Whole};
@@ -66,7 +67,6 @@ pub fn load_prefixed(
     for file in files {
         dialects.push((*file, document::dialect::recognise(&sources, *file, sink)?));
         lint_syntax(&sources, *file, sink);
-        document::unsupported::report_unsupported(&sources, *file, sink);
     }
     extension::report_ineffective(&sources, files, &families, sink);
     let (first, dialect) = *dialects.first()?;
@@ -76,6 +76,7 @@ pub fn load_prefixed(
     let mut documents = Vec::new();
     for (file, dialect) in dialects.into_iter().rev() {
         (api.file, api.dialect) = (file, dialect);
+        document::unsupported::report_unsupported(&api, sink);
         let servers = document::server::read(&api, sink);
         let schemes = document::security::read(&api, sink);
         let start = api.operations.len();

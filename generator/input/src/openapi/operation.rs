@@ -2,17 +2,18 @@
 //! references to their positions, and parsed through `openapiv3`.
 
 mod duplicate;
+pub(super) mod encoding;
 mod example;
 pub(super) mod media_type;
 mod normalise;
 mod path_template;
 mod style;
 
-pub use style::{catch_all, invalid_api_key, separator};
+pub use style::{catch_all, invalid_api_key};
 
 use super::api::{Location, MediaType, Method, Operation, RequestBody, Response};
 use super::document::{security, server};
-use super::{Api, extension, reference};
+use super::{Api, Dialect, extension, reference};
 use crate::diagnostic::{Code, Diagnostic, Sink, nearest};
 use crate::source::{Position, Tree};
 use openapiv3::{ReferenceOr, StatusCode};
@@ -85,6 +86,7 @@ pub fn read(api: &mut Api, sink: &mut Sink) {
         for (place, node) in &item {
             report_uppercase_methods(place, node, sink);
             server::report_invalid(place, node, sink);
+            server::report_relative(api, place, node, sink);
         }
         let unique = path_template::unique(path, &paths.child(path), sink);
         let others = BODILESS
@@ -128,10 +130,14 @@ pub fn read(api: &mut Api, sink: &mut Sink) {
                 continue;
             }
             server::report_invalid(&position, node, sink);
+            server::report_relative(api, &position, node, sink);
             let path = unique.path.as_str();
             match operation(api, path, method, &item, &position, node, sink) {
                 Ok(mut operation) => {
                     unique.declare(&mut operation);
+                    if api.dialect == Dialect::V31 {
+                        encoding::type_files(api, &mut operation);
+                    }
                     operations.push(operation);
                 }
                 Err(diagnostic) => sink.push(*diagnostic),
@@ -298,11 +304,11 @@ fn operation(
         description: read.description.unwrap_or_default(),
         deprecated: read.deprecated,
         position: position.clone(),
-        servers: match server::declared_in(node, fetched(position).as_ref()) {
+        servers: match server::overriding(node, fetched(position).as_ref()) {
             own if own.is_empty() => {
                 let all = item.iter();
                 let all =
-                    all.map(|(place, node)| server::declared_in(node, fetched(place).as_ref()));
+                    all.map(|(place, node)| server::overriding(node, fetched(place).as_ref()));
                 all.into_iter()
                     .find(|own| !own.is_empty())
                     .unwrap_or_default()

@@ -1,20 +1,17 @@
-//! Applies OpenAPI Overlays 1.0 to the documents: each action updates or removes nodes by JSONPath (RFC 9535).
+//! Applies OpenAPI Overlays 1.0 to 1.2 to the documents: each action updates, copies or removes nodes by JSONPath (RFC 9535).
+//!
+//! `action` reads one action, `edit` changes a document, and `cost` rejects a JSONPath that would take too long.
 
+mod action;
 mod cost;
+mod edit;
 
+use super::reference::anchor::base_uri;
 use crate::diagnostic::{Code, Diagnostic, Sink};
-use crate::source::{FileType, Pointer, Position, Sources, Tree};
-use serde_json::Value;
-use serde_json_path::JsonPath;
-use std::cmp::Ordering;
-
-/// A document being edited: the exact `tree`, and a copy as `value` for JSONPath queries.
-struct Document {
-    file: usize,
-    tree: Tree,
-    value: Value,
-    changed: bool,
-}
+use crate::source::{FileType, Pointer, Position, SourceFile, Sources, Tree};
+use action::{Action, Change, Query};
+use edit::{Document, Mismatch, Update};
+use std::collections::BTreeSet;
 
 /// Applies the overlays in order to all documents. Diagnostics about a value from an overlay point into that overlay.
 pub fn apply(sources: &Sources, documents: &[usize], overlays: &[usize], sink: &mut Sink) {
@@ -23,379 +20,212 @@ pub fn apply(sources: &Sources, documents: &[usize], overlays: &[usize], sink: &
     }
     let mut documents: Vec<Document> = documents
         .iter()
-        .map(|file| {
-            let tree = sources.file(*file).tree.clone();
-            Document {
-                file: *file,
-                value: tree.to_value(),
-                tree,
-                changed: false,
-            }
-        })
+        .map(|file| Document::new(sources, *file))
         .collect();
     for overlay in overlays {
         apply_overlay(sources, &mut documents, *overlay, sink);
     }
     for document in documents {
-        if document.changed {
-            sources.replace(document.file, document.tree);
-        }
+        document.save(sources);
     }
 }
 
 fn apply_overlay(sources: &Sources, documents: &mut [Document], overlay: usize, sink: &mut Sink) {
     let source = sources.file(overlay);
     let root = Position::root(overlay);
-    let version = match source.tree.get("overlay") {
-        Some(Tree::String(text) | Tree::Number(text)) => text.as_ref(),
-        _ => "",
-    };
     if let Some(note) = sources.replaced_spaces(overlay) {
         sink.push(note);
     }
+    let version = source.tree.get("overlay").and_then(Tree::scalar_text);
+    let version = version.unwrap_or_default();
     // Without quotes, `1.0` is the number 1.
-    if version.split('.').next() != Some("1") {
-        let other = FileType::of(&source).filter(|found| *found != FileType::OVERLAY);
-        sink.push(
-            Diagnostic::error(Code::Overlay, "this is not an OpenAPI Overlay 1.x")
-                .at_value(
-                    &root,
-                    other
-                        .map(|other| format!("found {}", other.name))
-                        .unwrap_or_default(),
-                )
-                .help("add the top-level field `overlay: 1.0.0`"),
-        );
-        return;
+    let mut numbers = version.trim().split('.');
+    if numbers.next() != Some("1") {
+        return sink.push(not_an_overlay(&source, &root));
     }
-    let actions = source.tree.get("actions").map(Tree::elements);
+    let is_strict = numbers.next().is_some_and(|minor| minor != "0");
+    action::report_unknown_fields(&source.tree, &root, &action::OVERLAY_FIELDS, sink);
+
     let place = root.child("actions");
-    for (index, action) in actions.unwrap_or_default().iter().enumerate() {
-        let position = place.child(&index.to_string());
-        if let Err(message) = apply_action(sources, documents, action, &position, sink) {
-            sink.push(*message);
+    let actions = match source.tree.get("actions") {
+        None | Some(Tree::Null) => return,
+        Some(actions @ Tree::Array(_)) => actions,
+        Some(other) => {
+            let message = format!("`actions` is {}, but must be a list", other.kind());
+            return sink.push(*error(&place, message, "begin each action with `- target:`"));
+        }
+    };
+    let mut extended = extended(sources, documents, overlay, sink);
+    for (node, position) in actions.elements_at(&place) {
+        let applied = action::read(&source.tree, node, &position, sink)
+            .and_then(|action| apply_action(sources, &mut extended, &action, is_strict, sink));
+        if let Err(diagnostic) = applied {
+            sink.push(*diagnostic);
         }
     }
 }
 
+fn not_an_overlay(source: &SourceFile, root: &Position) -> Diagnostic {
+    let other = FileType::of(source).filter(|found| *found != FileType::OVERLAY);
+    let label = other.map(|other| format!("found {}", other.name));
+    Diagnostic::error(Code::Overlay, "this is not an OpenAPI Overlay 1.x")
+        .at_value(root, label.unwrap_or_default())
+        .help("add the top-level field `overlay: 1.0.0`")
+}
+
+/// The document that the overlay's `extends` names by its location or its `$self`, or else all.
+fn extended<'a>(
+    sources: &Sources,
+    documents: &'a mut [Document],
+    overlay: usize,
+    sink: &mut Sink,
+) -> Vec<&'a mut Document> {
+    let source = sources.file(overlay);
+    let extends = source.tree.get("extends").and_then(Tree::as_str);
+    // A single document is meant in any case: `extends` often has the URL from which it was downloaded.
+    let Some(extends) = extends.filter(|_| documents.len() > 1) else {
+        return documents.iter_mut().collect();
+    };
+    let wanted = base_uri(&source, Some(&source.tree)).and_then(|base| base.join(extends).ok());
+    let is_named = |document: &Document| {
+        let file = sources.file(document.file);
+        let uris = [base_uri(&file, None), base_uri(&file, Some(&file.tree))];
+        wanted.is_some() && uris.contains(&wanted)
+    };
+    let is_known = documents.iter().any(is_named);
+    if !is_known {
+        let message = "`extends` names none of the documents, so the overlay is applied to all";
+        sink.push(
+            Diagnostic::warning(Code::OverlayUnmatched, message)
+                .at_value(&Position::root(overlay).child("extends"), "")
+                .help("write the document's path relative to the overlay, or remove `extends`"),
+        );
+    }
+    let all = documents.iter_mut();
+    all.filter(|document| !is_known || is_named(document)).collect()
+}
+
+/// Since Overlay 1.1, which `is_strict`, values of different types cannot be merged.
 fn apply_action(
     sources: &Sources,
-    documents: &mut [Document],
-    action: &Tree,
-    position: &Position,
+    documents: &mut [&mut Document],
+    action: &Action<'_>,
+    is_strict: bool,
     sink: &mut Sink,
 ) -> Result<(), Box<Diagnostic>> {
-    let problem = |place: &Position, message: String, help: &str| {
-        let message = Diagnostic::error(Code::Overlay, message).at_value(place, "");
-        Box::new(message.help(help))
-    };
-    let Some(target) = action.get("target").and_then(Tree::as_str) else {
-        let message = "this overlay action has no `target`".to_owned();
-        return Err(problem(position, message, "add one: `target: $.info`"));
-    };
-    let place = position.child("target");
-    let cost = cost::of(target);
-    if cost.is_too_deep() {
-        let message = "the JSONPath in `target` nests too deep".to_owned();
-        return Err(problem(
-            &place,
-            message,
-            &format!("nest at most {} brackets", cost::MAX_NESTING),
-        ));
-    }
-    let path = JsonPath::parse(target).map_err(|error| {
-        let message = format!(
-            "`target` is not a JSONPath: {}",
-            error.message().replace("parser error", "invalid syntax")
-        );
-        problem(
-            &place,
-            message,
-            "use the syntax of RFC 9535, such as `$.paths['/pets'].get`",
-        )
-    })?;
-    let remove = action.get("remove").and_then(Tree::as_bool) == Some(true);
-    let update = action.get("update");
-    if !remove && update.is_none() {
-        let message = "this overlay action has neither `update` nor `remove`".to_owned();
-        return Err(problem(
-            position,
-            message,
-            "add `update: {…}` or `remove: true`",
-        ));
-    }
-    let mut matched = false;
-    let whole = Pointer::root();
+    let place = &action.target.place;
+    let mut is_matched = false;
     for document in documents {
-        if cost.is_too_wide(&document.tree) {
-            let message = format!(
-                "the JSONPath in `target` would visit too many values: the limit is {}",
-                cost::MAX_VISITS
-            );
-            let help =
-                "write a more specific path, such as `$.paths.*.get`, or use fewer `..` and `*`";
-            return Err(problem(&place, message, help));
+        let targets = document.select(&action.target)?;
+        if targets.is_empty() {
+            continue;
         }
-        let mut found: Vec<Pointer> = path
-            .query_located(&document.value)
-            .locations()
-            .map(|location| Pointer::parse(&location.to_json_pointer()))
-            .collect();
-        if remove && found.contains(&whole) {
-            let message = "the whole document cannot be removed".to_owned();
-            let help = "target a part of it, such as `$.paths['/pets']`";
-            return Err(problem(&place, message, help));
-        }
-        matched |= !found.is_empty();
-        document.changed |= !found.is_empty();
-        // Elements of arrays from the last to the first, so that no index moves.
-        found.sort_by(later_first);
-        for pointer in found {
-            match (remove, update) {
-                (true, _) => document.remove(sources, &pointer),
-                (false, Some(update)) => {
-                    document
-                        .update(sources, &pointer, update, &position.child("update"))
-                        .map_err(|kind| {
-                            let message = format!(
-                                "`#{pointer}` is {kind}, and {} cannot be merged into it",
-                                update.kind()
-                            );
-                            let help = "target the enclosing object or list";
-                            problem(&place, message, help)
-                        })?;
-                }
-                (false, None) => {}
+        is_matched = true;
+        let (value, origin) = match &action.change {
+            Change::Remove => {
+                remove(sources, document, &targets, place)?;
+                continue;
             }
+            Change::Update(value, origin) => (Tree::clone(value), origin.clone()),
+            Change::Copy(source) => copied(sources, document, source, &targets)?,
+        };
+        if is_strict {
+            check_same_kind(document, &targets, place)?;
+        }
+        let update = Update { sources, is_strict };
+        for target in &targets {
+            document
+                .update(update, target, &value, &origin)
+                .map_err(|mismatch| incompatible(&mismatch, place))?;
         }
     }
-    if !matched {
+    if !is_matched {
         sink.push(
             Diagnostic::warning(
                 Code::OverlayUnmatched,
                 "`target` matches nothing, so this overlay action has no effect",
             )
-            .at_value(&place, "")
+            .at_value(place, "")
             .help("correct the JSONPath, or remove the action"),
         );
     }
     Ok(())
 }
 
-fn later_first(a: &Pointer, b: &Pointer) -> Ordering {
-    let key = |pointer: &Pointer| -> Vec<(Option<usize>, String)> {
-        let segments = pointer.segments();
-        segments.map(|text| (text.parse().ok(), text)).collect()
+fn remove(
+    sources: &Sources,
+    document: &mut Document,
+    targets: &[Pointer],
+    place: &Position,
+) -> Result<(), Box<Diagnostic>> {
+    if targets.contains(&Pointer::root()) {
+        let help = "target a part of it, such as `$.paths['/pets']`";
+        return Err(error(place, "the whole document cannot be removed", help));
+    }
+    for target in targets {
+        document.remove(sources, target);
+    }
+    Ok(())
+}
+
+/// The one node that `source` selects, and where it was written.
+fn copied(
+    sources: &Sources,
+    document: &mut Document,
+    source: &Query,
+    targets: &[Pointer],
+) -> Result<(Tree, Position), Box<Diagnostic>> {
+    let found = document.select(source)?;
+    let [pointer] = found.as_slice() else {
+        let message = format!("`copy` selects {} values instead of one", found.len());
+        let help = "write the JSONPath of a single value, such as `$.components.schemas.Pet`";
+        return Err(error(&source.place, message, help));
     };
-    key(b).cmp(&key(a))
+    let Some(value) = document.copy(pointer, targets) else {
+        let message = "the copies would make the document too large or too deep";
+        let help = "refer to the value with a `$ref` in `update`";
+        return Err(error(&source.place, message, help));
+    };
+    let position = Position {
+        file: document.file,
+        pointer: pointer.clone(),
+    };
+    Ok((value, sources.origin(&position)))
 }
 
-impl Document {
-    fn remove(&mut self, sources: &Sources, pointer: &Pointer) {
-        let length = match self.tree.at(&pointer.parent()) {
-            Some(Tree::Array(elements)) => Some(elements.len()),
-            _ => None,
-        };
-        if self.tree.remove(pointer) {
-            let gone = Position {
-                file: self.file,
-                pointer: pointer.clone(),
-            };
-            sources.ungraft(&gone, length);
-            self.refresh(&pointer.parent());
-        }
+fn check_same_kind(
+    document: &Document,
+    targets: &[Pointer],
+    place: &Position,
+) -> Result<(), Box<Diagnostic>> {
+    let kinds: BTreeSet<&str> = targets
+        .iter()
+        .filter_map(|target| document.at(target))
+        .map(|node| match node {
+            Tree::Object(_) => "objects",
+            Tree::Array(_) => "lists",
+            _ => "scalars",
+        })
+        .collect();
+    if kinds.len() < 2 {
+        return Ok(());
     }
-
-    /// Copies a changed node from `tree` to `value`.
-    fn refresh(&mut self, pointer: &Pointer) {
-        let changed = self.tree.at(pointer).map(Tree::to_value);
-        if let (Some(place), Some(changed)) = (self.value.pointer_mut(pointer.as_str()), changed) {
-            *place = changed;
-        }
-    }
-
-    /// Merges `update` into an object, or appends it to a list. The error is the type of any other target.
-    fn update(
-        &mut self,
-        sources: &Sources,
-        pointer: &Pointer,
-        update: &Tree,
-        origin: &Position,
-    ) -> Result<(), &'static str> {
-        let here = Position {
-            file: self.file,
-            pointer: pointer.clone(),
-        };
-        match (self.tree.at_mut(pointer), update) {
-            (Some(target @ Tree::Object(_)), Tree::Object(_)) => {
-                merge(sources, target, &here, update, origin);
-            }
-            (Some(Tree::Array(elements)), _) => {
-                sources.graft(here.child(&elements.len().to_string()), origin.clone());
-                elements.push(update.clone());
-            }
-            (Some(other), _) => return Err(other.kind()),
-            (None, _) => return Ok(()),
-        }
-        self.refresh(pointer);
-        Ok(())
-    }
+    let kinds: Vec<&str> = kinds.into_iter().collect();
+    let message = format!("`target` selects {}", kinds.join(" and "));
+    Err(error(place, message, "write one action for each type of value"))
 }
 
-/// Merges objects by member and concatenates lists; anything else is replaced.
-fn merge(sources: &Sources, target: &mut Tree, here: &Position, update: &Tree, origin: &Position) {
-    match (target, update) {
-        (Tree::Object(members), Tree::Object(updates)) => {
-            for (name, update) in updates {
-                let (here, origin) = (here.child(name), origin.child(name));
-                let known = members.iter_mut().find(|(known, _)| known == name);
-                match known {
-                    Some((_, target)) => merge(sources, target, &here, update, &origin),
-                    None => {
-                        sources.graft(here, origin);
-                        members.push((name.clone(), update.clone()));
-                    }
-                }
-            }
-        }
-        (Tree::Array(elements), Tree::Array(more)) => {
-            for (index, element) in more.iter().enumerate() {
-                sources.graft(
-                    here.child(&elements.len().to_string()),
-                    origin.child(&index.to_string()),
-                );
-                elements.push(element.clone());
-            }
-        }
-        (target, update) => {
-            sources.graft(here.clone(), origin.clone());
-            *target = update.clone();
-        }
-    }
+fn incompatible(mismatch: &Mismatch, place: &Position) -> Box<Diagnostic> {
+    let Mismatch { pointer, target, update } = mismatch;
+    let message = format!("`#{pointer}` is {target}, and {update} cannot be merged into it");
+    let help = "to replace it, `remove` it in an earlier action, and update the enclosing object";
+    error(place, message, help)
+}
+
+fn error(place: &Position, message: impl Into<String>, help: &str) -> Box<Diagnostic> {
+    let message: String = message.into();
+    Box::new(Diagnostic::error(Code::Overlay, message).at_value(place, "").help(help))
 }
 
 #[cfg(test)]
-mod tests {
-    use super::*;
-    use proptest::prelude::*;
-    use std::path::Path;
-
-    const DOCUMENT: &str = "{info: {title: t, tags: [a]}, list: [{n: 1}, {n: 2}, {n: 3}], x: 5}";
-
-    fn applied(actions: &str) -> (String, Vec<&'static str>) {
-        let sources = Sources::default();
-        let add = |name: &str, text: String| sources.add(Path::new(name), text).expect("valid");
-        let document = add("api.yaml", DOCUMENT.to_owned());
-        let overlay = add(
-            "overlay.yaml",
-            format!("overlay: 1.0.0\nactions: [{actions}]"),
-        );
-        let mut sink = Sink::default();
-        apply(&sources, &[document], &[overlay], &mut sink);
-        let codes = sink.diagnostics().iter().map(|found| found.code.as_str());
-        (sources.file(document).tree.to_json(), codes.collect())
-    }
-
-    #[test]
-    fn objects_merge_and_lists_grow() {
-        let (json, codes) = applied(
-            "{target: $.info, update: {title: u, tags: [b], more: {k: 1}}},
-             {target: $.list, update: {n: 4}}, {target: '$.list[?@.n > 3]', update: {m: 18446744073709551616}}",
-        );
-        assert_eq!(
-            json,
-            r#"{"info":{"title":"u","tags":["a","b"],"more":{"k":1}},"list":[{"n":1},{"n":2},{"n":3},{"n":4,"m":18446744073709551616}],"x":5}"#
-        );
-        assert!(codes.is_empty());
-    }
-
-    #[test]
-    fn what_is_removed_is_gone_whatever_its_place() {
-        let (json, codes) = applied(
-            "{target: '$.list[?@.n < 3]', remove: true}, {target: $.info.title, remove: true, update: {a: b}}",
-        );
-        assert_eq!(json, r#"{"info":{"tags":["a"]},"list":[{"n":3}],"x":5}"#);
-        assert!(codes.is_empty());
-    }
-
-    #[test]
-    fn mistakes_are_told() {
-        for (action, code) in [
-            ("{target: $.nothing, remove: true}", "G110"),
-            ("{target: '$.[', remove: true}", "G109"),
-            ("{target: $.x, update: {a: 1}}", "G109"),
-            ("{target: $.info, update: [1]}", "G109"),
-            ("{target: $.info}", "G109"),
-            ("{remove: true}", "G109"),
-            (
-                "{target: '$[?@[?@[?@[?@[?@[?@[?@[?@[?@]]]]]]]]]', remove: true}",
-                "G109",
-            ),
-        ] {
-            assert_eq!(applied(action).1, [code], "{action}");
-        }
-    }
-
-    #[test]
-    fn nodes_of_an_overlay_have_its_places() {
-        let sources = Sources::default();
-        let add = |name: &str, text: &str| {
-            let added = sources.add(Path::new(name), text.to_owned());
-            added.expect("valid")
-        };
-        let document = add("api.yaml", DOCUMENT);
-        let overlay = add(
-            "overlay.yaml",
-            "overlay: 1.0.0\nactions:\n- target: $.info\n  update: {more: {k: 1}}\n",
-        );
-        apply(&sources, &[document], &[overlay], &mut Sink::default());
-        let at = |pointer: &str| {
-            let position = Position {
-                file: document,
-                pointer: Pointer::parse(pointer),
-            };
-            sources.origin(&position)
-        };
-        assert_eq!(at("/info/more/k").file, overlay);
-        assert_eq!(
-            at("/info/more/k").pointer.as_str(),
-            "/actions/0/update/more/k"
-        );
-        assert_eq!(at("/info/title").file, document);
-        assert_eq!(at("/info/moreover").file, document);
-    }
-
-    #[test]
-    fn elements_behind_a_removed_one_have_their_own_places() {
-        let sources = Sources::default();
-        let add = |name: &str, text: &str| {
-            let added = sources.add(Path::new(name), text.to_owned());
-            added.expect("valid")
-        };
-        let document = add("api.yaml", DOCUMENT);
-        let overlay = add(
-            "overlay.yaml",
-            "overlay: 1.0.0\nactions:\n- {target: $.list, update: {n: 4}}\n\
-             - {target: '$.list[?@.n == 1]', remove: true}\n",
-        );
-        apply(&sources, &[document], &[overlay], &mut Sink::default());
-        let at = |pointer: &str| {
-            let position = Position {
-                file: document,
-                pointer: Pointer::parse(pointer),
-            };
-            let origin = sources.origin(&position);
-            (origin.file, origin.pointer.to_string())
-        };
-        assert_eq!(at("/list/0/n"), (document, "/list/1/n".to_owned()));
-        assert_eq!(at("/list/2/n"), (overlay, "/actions/0/update/n".to_owned()));
-    }
-
-    proptest! {
-        #[test]
-        fn no_target_panics(target in "\\$[.\\[\\]a-z0-9'@?*:<>&|()!=,-]{0,20}", remove: bool) {
-            let what = if remove { "remove: true" } else { "update: {a: [1]}" };
-            applied(&format!("{{target: \"{target}\", {what}}}"));
-        }
-    }
-}
+mod tests;

@@ -5,7 +5,7 @@
 
 pub(super) mod anchor;
 
-use super::Api;
+use super::{Api, Dialect};
 use crate::diagnostic::{Code, Diagnostic, Severity, Sink, surely};
 use crate::source::{Destination, Pointer, Position, Sources, Tree, destination};
 
@@ -24,17 +24,38 @@ pub fn step(
     position: &Position,
     node: &Tree,
 ) -> Option<Result<Position, Box<Diagnostic>>> {
-    // Dynamic scopes are not supported, so `$dynamicRef` resolves like `$ref`.
-    let reference = node.get("$ref").or_else(|| node.get("$dynamicRef"))?;
-    Some(target(api, position, reference.as_str()?))
+    if let Some(reference) = node.get("$ref") {
+        return Some(target(api, position, reference.as_str()?));
+    }
+    let reference = node.get("$dynamicRef")?.as_str()?;
+    if is_overridden(api, position.file, reference) {
+        let message = format!("several schemas declare the `$dynamicAnchor` of `{reference}`, and dynamic scopes are not supported");
+        let warning = Diagnostic::warning(Code::Unread, message)
+            .at_value(&position.child("$dynamicRef"), "referred to here")
+            .help("use an overlay to give each use of the generic schema a copy with a plain `$ref`");
+        return Some(Err(Box::new(warning)));
+    }
+    Some(target(api, position, reference))
+}
+
+/// Whether the target of a `$dynamicRef` in `file` depends on the schema that uses it.
+fn is_overridden(api: &Api, file: usize, reference: &str) -> bool {
+    let Some((_, name)) = reference.split_once('#') else {
+        return false;
+    };
+    let declares = |file, number| api.anchor(file, &anchor::dynamic(name, number)).is_some();
+    let mut others = api.documents.iter().filter(|other| **other != file);
+    let is_in_other = declares(file, 1) && others.any(|other| declares(*other, 1));
+    is_in_other || declares(file, 2)
 }
 
 /// The sections of `components` that do not hold schemas, with the words for messages.
-const NON_SCHEMAS: [(&str, &str); 9] = [
+const NON_SCHEMAS: [(&str, &str); 10] = [
     ("callbacks", "callbacks"),
     ("examples", "an example"),
     ("headers", "a header"),
     ("links", "a link"),
+    ("mediaTypes", "a media type"),
     ("parameters", "a parameter"),
     ("pathItems", "a path"),
     ("requestBodies", "a request body"),
@@ -196,23 +217,48 @@ pub fn resolve_or_report(
         .ok()
 }
 
-/// Finds the document whose `$self` (OpenAPI 3.2) is `name`.
-fn find_by_self(api: &Api, name: &str) -> Option<usize> {
-    let has_name = |file: &&usize| {
-        let source = api.sources.file(**file);
-        source.tree.get("$self").and_then(Tree::as_str) == Some(name)
+/// Finds the schema whose `$id`, or the document whose `$self`, is the URI `name`, which need not be its location.
+fn find_by_uri(api: &Api, position: &Position, name: &str) -> Option<Position> {
+    let find = |uri: &str| {
+        let key = anchor::address(uri);
+        let mut files = std::iter::once(position.file).chain(api.documents.iter().copied());
+        files.find_map(|file| {
+            let pointer = api.anchor(file, &key)?;
+            Some(Position { file, pointer })
+        })
     };
-    api.documents.iter().find(has_name).copied()
+    if !std::iter::once(&position.file).chain(&api.documents).any(|file| api.has_anchors(*file)) {
+        return None;
+    }
+    let base = anchor::base_at(&api.sources.file(position.file), &position.pointer);
+    let resolved = base.and_then(|base| base.join(name).ok());
+    resolved.and_then(|uri| find(uri.as_str())).or_else(|| find(name))
 }
 
-/// Finds the schema whose `$id` is `name`, which need not be its location.
-fn find_by_id(api: &Api, here: usize, name: &str) -> Option<Position> {
-    let name = anchor::address(name);
-    let mut files = std::iter::once(here).chain(api.documents.iter().copied());
-    files.find_map(|file| {
-        let pointer = api.anchor(file, &name)?;
-        Some(Position { file, pointer })
-    })
+/// The target of `fragment` in the schema `resource`, which has an `$id`.
+fn in_resource(api: &Api, resource: &Position, fragment: &str) -> Option<Position> {
+    let file = api.sources.file(resource.file);
+    let inner = Pointer::from_fragment(fragment);
+    let pointer = if fragment.is_empty() || fragment.starts_with('/') {
+        let segments = inner.segments();
+        segments.fold(resource.pointer.clone(), |place, segment| place.child(&segment))
+    } else {
+        anchor::within(file.at(&resource.pointer)?, &resource.pointer, inner.as_str())?
+    };
+    file.at(&pointer)?;
+    Some(Position { file: resource.file, pointer })
+}
+
+/// The embedded schema with an `$id` to which a reference of only a `fragment` is relative. Many documents refer from
+/// there to `#/components`, which is then the document's.
+fn own_resource(api: &Api, position: &Position, fragment: &str) -> Option<Position> {
+    if api.dialect != Dialect::V31 || fragment.starts_with("/components/") {
+        return None;
+    }
+    let file = api.sources.file(position.file);
+    let pointer = anchor::resource_around(&file, &position.pointer)?;
+    let is_embedded = pointer != Pointer::root();
+    is_embedded.then_some(Position { file: position.file, pointer })
 }
 
 /// Loads the other file or URL that a reference names.
@@ -272,16 +318,18 @@ fn load_external(api: &Api, position: &Position, name: &str) -> Result<usize, Bo
 
 fn target(api: &Api, position: &Position, reference: &str) -> Result<Position, Box<Diagnostic>> {
     let (document, fragment) = reference.split_once('#').unwrap_or((reference, ""));
-    let named = (!document.is_empty())
-        .then(|| find_by_id(api, position.file, document))
-        .flatten();
-    let file = match (&named, document.is_empty()) {
-        (Some(schema), _) => schema.file,
-        (None, true) => position.file,
-        (None, false) => match find_by_self(api, document) {
-            Some(file) => file,
-            None => load_external(api, position, document)?,
-        },
+    let (named, own) = match document {
+        "" => (None, own_resource(api, position, fragment)),
+        uri => (find_by_uri(api, position, uri), None),
+    };
+    let resource = named.as_ref().or(own.as_ref());
+    if let Some(found) = resource.and_then(|resource| in_resource(api, resource, fragment)) {
+        return Ok(found);
+    }
+    let file = match &named {
+        Some(schema) => schema.file,
+        None if document.is_empty() => position.file,
+        None => load_external(api, position, document)?,
     };
     let mut pointer = Pointer::from_fragment(fragment);
     if let Some(schema) = named

@@ -201,10 +201,11 @@ pub(super) fn read_uncached(api: &Api, position: &Position, stack: &mut Vec<Posi
         return Schema::any_at(position.clone());
     }
     api.work.steps.set(steps + 1);
-    let schema = match api.parts(position) {
+    let mut schema = match api.parts(position) {
         Some(joined) => all_of::joined(api, &joined, stack),
         None => convert(api, position, stack),
     };
+    enumeration::unquote_default(&mut schema);
     // Cache only large compositions: a leaf is as quickly read as copied.
     if api.work.cuts.get() == cuts && api.work.steps.get() > steps + 8 {
         api.remember(position, schema.clone(), Keep::Lately);
@@ -298,10 +299,7 @@ pub(super) fn own_keywords(position: &Position, node: &Tree) -> Schema {
             .to_owned()
     };
     let flag = |name: &str| node.get(name).and_then(Tree::as_bool).unwrap_or(false);
-    let count = |name: &str| match node.get(name) {
-        Some(Tree::Number(digits)) => digits.parse().ok(),
-        _ => None,
-    };
+    let count = |name: &str| number(node, name)?.parse::<u64>().ok();
     let (types, null_type) = types(node);
     // `const` is narrower than `enum`, so it wins.
     let mut values: Vec<Tree> = match node.get("const") {

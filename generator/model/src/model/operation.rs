@@ -78,6 +78,9 @@ pub struct Operation {
     /// The media type of the request body, when it is not `application/json`.
     #[serde(default, skip_serializing_if = "String::is_empty")]
     pub media_type: String,
+    /// Whether a JSON Patch is sent as SCIM's `PatchOp` (RFC 7644).
+    #[serde(default, skip_serializing_if = "is_false")]
+    pub scim: bool,
     /// Whether a form body names nested values with brackets: `a[b]=c`.
     #[serde(default, skip_serializing_if = "is_false")]
     pub brackets: bool,

@@ -72,8 +72,12 @@ pub enum Part {
     /// A file with this media type. Its attribute holds base64.
     File(String),
     Typed(String),
-    /// An array in one field, with this between its elements.
+    /// An array or object in one field, with this between its elements, or its names and values.
     Joined(String),
+    /// An object as a field for each member.
+    Exploded,
+    /// An object or array as fields such as `site[city]`.
+    Brackets,
 }
 
 /// The attribute that is a whole body.

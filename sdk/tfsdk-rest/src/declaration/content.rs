@@ -7,8 +7,22 @@ pub enum Part {
     File(&'static str),
     /// A string of this media type.
     Typed(&'static str),
-    /// An array in one field, joined by this separator.
+    /// An array, or an object's names and values, in one field, joined by this separator.
     Joined(&'static str),
+    /// An object as a field for each member.
+    Exploded,
+    /// An object or array as fields such as `site[city]`.
+    Brackets,
+}
+
+/// An object with `explode: true`: `site: {city: Graz}` is sent as `city=Graz`.
+pub const fn exploded() -> Part {
+    Part::Exploded
+}
+
+/// An object with `style: deepObject`: `site: {city: Graz}` is sent as `site[city]=Graz`.
+pub const fn bracketed() -> Part {
+    Part::Brackets
 }
 
 /// An array in one field, for `explode: false` or Swagger 2.0's `collectionFormat`: `joined(",")`

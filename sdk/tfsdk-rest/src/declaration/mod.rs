@@ -93,7 +93,7 @@ pub use cascade::{Cascade, cascade};
 pub use change::Change;
 pub use connection::{Connection, connection};
 pub use constraint::{Constraint, constraint};
-pub use content::{Part, Whole, bytes_of, file, joined, text_of, typed};
+pub use content::{Part, Whole, bracketed, bytes_of, exploded, file, joined, text_of, typed};
 pub use custom::{Custom, OwnDataSource, OwnFunction, OwnResource, custom};
 pub use data_source::{DataSource, Lookup};
 pub use element::{Element, element};

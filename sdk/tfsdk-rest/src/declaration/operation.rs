@@ -74,6 +74,8 @@ pub struct Operation {
     pub unwraps: &'static str,
     /// The media type of the request body; empty for `application/json`.
     pub media_type: &'static str,
+    /// Whether a JSON Patch is sent as a SCIM `PatchOp`.
+    pub scim: bool,
     /// Whether nested form fields use bracket notation.
     pub brackets: bool,
     /// The encoding of form fields, by property.
@@ -121,6 +123,7 @@ const fn new(method: Method, path: &'static str) -> Operation {
         wraps: "",
         unwraps: "",
         media_type: "",
+        scim: false,
         brackets: false,
         parts: &[],
         content: None,
@@ -208,6 +211,12 @@ impl Operation {
     /// The media type of the request body.
     pub const fn media_type(mut self, media_type: &'static str) -> Self {
         self.media_type = media_type;
+        self
+    }
+
+    /// Sends the JSON Patch as a SCIM `PatchOp` (RFC 7644).
+    pub const fn scim(mut self) -> Self {
+        self.scim = true;
         self
     }
 

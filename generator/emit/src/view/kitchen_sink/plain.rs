@@ -22,6 +22,7 @@ pub fn operation(method: Method, path: &str) -> Operation {
         wraps: String::new(),
         unwraps: String::new(),
         media_type: String::new(),
+        scim: false,
         brackets: false,
         cookies: BTreeMap::new(),
         parts: BTreeMap::new(),

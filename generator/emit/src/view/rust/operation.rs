@@ -44,6 +44,9 @@ pub fn operation(operation: &model::Operation) -> Expression {
             chain = chain.method(name, [string(value)]);
         }
     }
+    if operation.scim {
+        chain = chain.method("scim", []);
+    }
     if operation.brackets {
         chain = chain.method("brackets", []);
     }
@@ -52,6 +55,8 @@ pub fn operation(operation: &model::Operation) -> Expression {
             let part = match part {
                 model::Part::File(media_type) => call("file", [string(media_type)]),
                 model::Part::Joined(separator) => call("joined", [string(separator)]),
+                model::Part::Exploded => call("exploded", []),
+                model::Part::Brackets => call("bracketed", []),
                 model::Part::Typed(media_type) => call("typed", [string(media_type)]),
             };
             tuple([string(name), part])

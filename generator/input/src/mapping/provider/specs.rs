@@ -8,6 +8,10 @@ use crate::source::{Destination, Position, Sources, Tree, destination, normal};
 use std::collections::BTreeMap;
 use std::path::Path;
 
+/// The help for an empty overlay file.
+pub const EMPTY_OVERLAY: &str =
+    "begin the overlay with `overlay: 1.1.0` and list its `actions`, or do not pass the file";
+
 /// One entry of `provider.specs`.
 #[derive(Clone, Debug)]
 pub struct Spec {
@@ -54,11 +58,15 @@ impl Reader<'_> {
 
 /// Reads the overlays that the mapping names.
 pub fn overlays(sources: &Sources, mapping: &Mapping, sink: &mut Sink) -> Vec<usize> {
-    mapping
-        .overlays
-        .iter()
-        .filter_map(|one| open(sources, one, &[], sink))
-        .collect()
+    let mut numbers = Vec::new();
+    for name in &mapping.overlays {
+        match read(sources, name, &[]) {
+            Ok(number) => numbers.push(number),
+            Err(error) if Sources::is_about_nothing(&error) => sink.push(error.help(EMPTY_OVERLAY)),
+            Err(error) => sink.push(*error),
+        }
+    }
+    numbers
 }
 
 /// Adds the documents of `provider.specs` that `documents` lacks. Returns path prefixes by document.
@@ -102,13 +110,18 @@ pub fn first_spec(sources: &Sources, number: usize, sink: &mut Sink) -> Option<u
     open(sources, &mapping.provider.specs.first()?.file, &[], sink)
 }
 
-/// Reads a file, unless it is one of `known`.
+/// Like [`read`], and reports a failure.
 fn open(
     sources: &Sources,
     name: &Placed<String>,
     known: &[usize],
     sink: &mut Sink,
 ) -> Option<usize> {
+    read(sources, name, known).map_err(|error| sink.push(*error)).ok()
+}
+
+/// Reads a file, unless it is one of `known`.
+fn read(sources: &Sources, name: &Placed<String>, known: &[usize]) -> Result<usize, Box<Diagnostic>> {
     let file = sources.file(name.position.file);
     let folder = file.path.parent().unwrap_or(Path::new(""));
     let found = match destination(&file, &name.value) {
@@ -120,11 +133,7 @@ fn open(
         }
     };
     match found {
-        Ok(number) => return Some(number),
-        Err(error) if error.labels.is_empty() => {
-            sink.push(error.at_value(&name.position, "named here"))
-        }
-        Err(error) => sink.push(*error),
+        Err(error) if error.labels.is_empty() => Err(Box::new(error.at_value(&name.position, "named here"))),
+        found => found,
     }
-    None
 }

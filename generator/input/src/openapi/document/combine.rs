@@ -84,7 +84,14 @@ fn note_identical_paths(api: &Api, sink: &mut Sink) {
 
 /// Gives a document's operations its servers, if those differ from the API's.
 fn apply_servers(api: &mut Api, document: &Document) {
-    if document.servers.is_empty() || document.servers == api.servers {
+    if document.servers.is_empty() {
+        // `/` is then the document's own server, which users replace by `endpoint`.
+        for operation in &mut api.operations[document.operations.clone()] {
+            operation.servers.retain(|server| !server.url.is_empty());
+        }
+        return;
+    }
+    if document.servers == api.servers {
         return;
     }
     for operation in &mut api.operations[document.operations.clone()] {

@@ -4,7 +4,7 @@ use super::relative_url;
 use crate::diagnostic::{Code, Diagnostic, Sink};
 use crate::openapi::{Api, Dialect};
 use crate::source::{Pointer, Position, Tree};
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 /// How requests may authenticate.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -57,9 +57,40 @@ pub(crate) fn requirements(node: &Tree) -> Option<Vec<Vec<String>>> {
     };
     let names = alternatives.iter().map(|alternative| {
         let members = alternative.members().iter();
-        members.map(|(name, _)| name.to_string()).collect()
+        members.map(|(name, _)| scheme_name(name)).collect()
     });
     Some(names.collect())
+}
+
+/// Since 3.2, a requirement may name its scheme by a URI. That is the name of a scheme in another file.
+fn scheme_name(written: &str) -> String {
+    let local = written.strip_prefix("#/components/securitySchemes/");
+    local.unwrap_or(written).to_owned()
+}
+
+/// The schemes in other files that the requirements of the current document name.
+fn external_schemes(api: &Api, declared: &Tree, sink: &mut Sink) -> Vec<(String, Position)> {
+    let source = api.sources.file(api.file);
+    let items = source.tree.get("paths").map(Tree::members).unwrap_or_default();
+    let operations = items.iter().flat_map(|(_, item)| item.members());
+    let holders = operations.map(|(_, operation)| operation).chain([&source.tree]);
+    let names = holders.filter_map(requirements).flatten().flatten();
+    let uris: BTreeSet<String> = names
+        .filter(|name| name.contains('/') && declared.get(name).is_none())
+        .collect();
+    let root = Position::root(api.file);
+    let mut found = Vec::new();
+    for uri in uris {
+        match crate::openapi::reference::named(api, &root, &uri) {
+            Some(position) => found.push((uri, position)),
+            None => sink.push(
+                Diagnostic::warning(Code::UnresolvedReference, format!("the security scheme `{uri}` cannot be resolved"))
+                    .at(&root.child("security"), "this security scheme is skipped")
+                    .help("correct the URI, or declare the scheme under `components.securitySchemes`"),
+            ),
+        }
+    }
+    found
 }
 
 /// Whether the `security` of a document or operation is empty, or has only the empty requirement.
@@ -81,14 +112,17 @@ pub fn read(api: &Api, sink: &mut Sink) -> Schemes {
         Dialect::V3 | Dialect::V31 => Pointer::parse("/components/securitySchemes"),
     };
     let source = api.sources.file(api.file);
-    let Some(schemes) = source.at(&pointer) else {
-        return found;
-    };
-    for (name, _) in schemes.members() {
-        let position = Position {
-            file: api.file,
-            pointer: pointer.child(name),
-        };
+    let none = Tree::Null;
+    let schemes = source.at(&pointer).unwrap_or(&none);
+    let section = Position { file: api.file, pointer };
+    let declared = schemes.members().iter();
+    let mut all: Vec<(String, Position)> = declared
+        .map(|(name, _)| (name.to_string(), section.child(name)))
+        .collect();
+    if api.dialect == Dialect::V31 {
+        all.extend(external_schemes(api, schemes, sink));
+    }
+    for (name, position) in all {
         let Some(resolved) = crate::openapi::reference::resolve_or_report(
             api,
             &position,
@@ -114,7 +148,7 @@ pub fn read(api: &Api, sink: &mut Sink) -> Schemes {
             sink.push(warning);
             scheme = SecurityScheme::Other(String::new());
         }
-        found.insert(name.to_string(), (scheme, position));
+        found.insert(name, (scheme, position));
     }
     found
 }
@@ -231,7 +265,7 @@ pub(crate) fn scopes(node: &Tree) -> Vec<(String, String)> {
     let alternatives = node.list("security");
     let mut first = BTreeMap::new();
     for (scheme, scopes) in alternatives.iter().flat_map(Tree::members) {
-        first.entry(scheme.to_string()).or_insert(scopes);
+        first.entry(scheme_name(scheme)).or_insert(scopes);
     }
     let pairs = first.iter().flat_map(|(scheme, scopes)| {
         let scopes = scopes.elements().iter().filter_map(Tree::as_str);

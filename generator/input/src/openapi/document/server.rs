@@ -111,6 +111,7 @@ pub fn read(api: &Api, sink: &mut Sink) -> Vec<Server> {
         Dialect::V3 | Dialect::V31 => declared_in(root, source.url.as_ref()),
     };
     report_invalid(&Position::root(api.file), root, sink);
+    report_relative(api, &Position::root(api.file), root, sink);
     servers
 }
 
@@ -187,17 +188,59 @@ fn resolved(url: &str, base: Option<&Url>) -> String {
         variable if variable.starts_with('{') => variable.to_owned(),
         path if path.starts_with('/') => format!("{origin}{path}"),
         beside => {
-            let folder = base
-                .path()
-                .rsplit_once('/')
-                .map_or("", |(folder, _)| folder);
-            format!("{origin}{folder}/{}", beside.trim_start_matches('.'))
+            let mut segments: Vec<&str> = base.path().split('/').skip(1).collect();
+            segments.pop();
+            // `Url::join` would encode the braces of variables.
+            for segment in beside.split('/') {
+                match segment {
+                    ".." => segments.truncate(segments.len().saturating_sub(1)),
+                    "." => {}
+                    name => segments.push(name),
+                }
+            }
+            format!("{origin}/{}", segments.join("/"))
         }
     }
 }
 
+/// Reports the `servers` of `node` if they are only relative to a location that a local file does not have.
+pub fn report_relative(api: &Api, position: &Position, node: &Tree, sink: &mut Sink) {
+    let first = node.list("servers").first();
+    let Some(url) = first.and_then(|server| server.get("url")?.as_str()) else {
+        return;
+    };
+    let is_path = !url.contains(':') && !url.starts_with(['/', '{']);
+    let has_name = !url.trim_matches(['.', '/', ' ']).is_empty();
+    let base = api.sources.file(position.file).url.clone();
+    let is_valid = Server::new(url, &[]).is_valid_url();
+    if !is_path || !has_name || !is_valid || !overriding(node, base.as_ref()).is_empty() {
+        return;
+    }
+    let message = format!("the server URL `{url}` is relative to the URL of the document, which is not known");
+    let diagnostic = if *position == Position::root(position.file) {
+        Diagnostic::note(Code::Unread, message)
+    } else {
+        Diagnostic::warning(Code::Unread, message)
+    };
+    sink.push(
+        diagnostic
+            .at_value(&position.child("servers").child("0").child("url"), "requests go to `endpoint`")
+            .help("give `gen` the document's URL, or use an overlay to write a path that begins with `/`"),
+    );
+}
+
+/// The servers of a path or an operation. There, `/` differs from no server: it leaves the endpoint's base path.
+pub fn overriding(node: &Tree, base: Option<&Url>) -> Vec<Server> {
+    let servers = declared_in(node, base);
+    let is_root = |server: &Tree| server.get("url").and_then(Tree::as_str) == Some("/");
+    if servers.is_empty() && node.list("servers").iter().any(is_root) {
+        return vec![Server::default()];
+    }
+    servers
+}
+
 /// The servers that a document, a path or an operation names, in a document fetched from `base`.
-pub fn declared_in(node: &Tree, base: Option<&Url>) -> Vec<Server> {
+fn declared_in(node: &Tree, base: Option<&Url>) -> Vec<Server> {
     let servers = node.list("servers");
     servers
         .iter()
@@ -239,7 +282,9 @@ mod tests {
             ("/", "https://api.example:8443/"),
             ("api", "https://api.example:8443/docs/v2/api"),
             ("./api", "https://api.example:8443/docs/v2/api"),
-            (".", "https://api.example:8443/docs/v2/"),
+            (".", "https://api.example:8443/docs/v2"),
+            ("../{tenant}", "https://api.example:8443/docs/{tenant}"),
+            ("../../../v1", "https://api.example:8443/v1"),
             ("https://a.example/v1", "https://a.example/v1"),
             ("//a.example/v1", "//a.example/v1"),
             ("{base}/v1", "{base}/v1"),

@@ -1,48 +1,37 @@
-//! Reports, in one note, the fields of OpenAPI 3.2 that a document uses and the generator ignores.
+//! Reports the fields of OpenAPI 3.1 and 3.2 that a document uses and the generator ignores.
 
 use crate::diagnostic::{Code, Diagnostic, Sink};
-use crate::source::{Position, Sources, Tree};
-use std::collections::BTreeMap;
+use crate::openapi::{Api, Dialect, reference};
+use crate::source::{Position, Tree};
+use std::collections::{BTreeMap, BTreeSet};
 
-/// The ignored keys that could matter to a provider.
-const IGNORED: [&str; 4] = [
-    "additionalOperations",
-    "itemEncoding",
-    "itemSchema",
-    "query",
-];
+/// The ignored fields that could matter to a provider, by the object that has them.
+const OF_PATHS: [&str; 2] = ["additionalOperations", "query"];
+const OF_MEDIA_TYPES: [&str; 3] = ["itemEncoding", "itemSchema", "prefixEncoding"];
+const OF_ENCODINGS: [&str; 3] = ["encoding", "itemEncoding", "prefixEncoding"];
 
-pub(crate) fn report_unsupported(sources: &Sources, file: usize, sink: &mut Sink) {
-    let source = sources.file(file);
-    let version = source.tree.get("openapi").and_then(Tree::as_str);
-    if !version.is_some_and(|version| version.starts_with("3.2")) {
+/// The positions of each field.
+type Found = BTreeMap<&'static str, BTreeSet<Position>>;
+
+/// Reports them for the current document, `api.file`.
+pub(crate) fn report_unsupported(api: &Api, sink: &mut Sink) {
+    if api.dialect != Dialect::V31 {
         return;
     }
-    let paths = Position::root(file).child("paths");
-    let mut found: BTreeMap<String, (usize, Position)> = BTreeMap::new();
-    let mut note = |what: String, place: Position| {
-        found.entry(what).or_insert_with(|| (0, place)).0 += 1;
-    };
-    for (path, item) in source
-        .tree
-        .get("paths")
-        .map(Tree::members)
-        .unwrap_or_default()
-    {
-        let place = paths.child(path);
-        for key in IGNORED.iter().filter(|key| item.get(key).is_some()) {
-            note((*key).to_owned(), place.child(key));
-        }
-        for (method, operation) in item.members() {
-            find_in_bodies(operation, &place.child(method), &mut note);
+    report_dialect(api, sink);
+    let mut found = Found::new();
+    for item in members(api, &Position::root(api.file).child("paths")) {
+        collect(api, &item, &OF_PATHS, &mut found);
+        for operation in members(api, &item) {
+            collect_in_bodies(api, &operation, &mut found);
         }
     }
-    let Some((_, (_, first))) = found.first_key_value() else {
+    let Some(first) = found.values().flatten().next() else {
         return;
     };
     let names: Vec<String> = found
         .iter()
-        .map(|(name, (count, _))| match count {
+        .map(|(name, places)| match places.len() {
             1 => format!("`{name}`"),
             count => format!("`{name}` ({count} times)"),
         })
@@ -51,31 +40,62 @@ pub(crate) fn report_unsupported(sources: &Sources, file: usize, sink: &mut Sink
     sink.push(
         Diagnostic::note(Code::Unread, message)
             .at(first, "first used here")
-            .help("no change is needed: the rest of the document is used"),
+            .help("if a resource needs such an operation or body, write the resource in Rust"),
     );
 }
 
-/// Passes the ignored keys in one operation's request and responses to `note`.
-fn find_in_bodies(operation: &Tree, place: &Position, note: &mut impl FnMut(String, Position)) {
-    let mut holders = vec![(operation.get("requestBody"), place.child("requestBody"))];
-    let responses = operation
-        .get("responses")
-        .map(Tree::members)
-        .unwrap_or_default();
-    holders.extend(
-        responses
-            .iter()
-            .map(|(status, response)| (Some(response), place.child("responses").child(status))),
+fn report_dialect(api: &Api, sink: &mut Sink) {
+    let source = api.sources.file(api.file);
+    let Some(uri) = source.tree.get("jsonSchemaDialect").and_then(Tree::as_str) else {
+        return;
+    };
+    if uri.contains("//json-schema.org/") || uri.contains("//spec.openapis.org/") {
+        return;
+    }
+    sink.push(
+        Diagnostic::note(Code::Unread, "this dialect of JSON Schema is unknown")
+            .at_value(&Position::root(api.file).child("jsonSchemaDialect"), "schemas are read as JSON Schema 2020-12")
+            .help("state in the mapping what the dialect's own keywords specify"),
     );
-    for (holder, place) in holders {
-        let content = holder.and_then(|holder| holder.get("content"));
-        for (media, form) in content.map(Tree::members).unwrap_or_default() {
-            for key in IGNORED.iter().filter(|key| form.get(key).is_some()) {
-                note(
-                    (*key).to_owned(),
-                    place.child("content").child(media).child(key),
-                );
+}
+
+fn collect_in_bodies(api: &Api, operation: &Position, found: &mut Found) {
+    let mut holders = vec![operation.child("requestBody")];
+    let responses = operation.child("responses");
+    let statuses = names(api, &responses);
+    let successes = statuses.iter().filter(|status| status.starts_with('2'));
+    holders.extend(successes.map(|status| responses.child(status)));
+    for holder in &holders {
+        let Ok(holder) = reference::resolve(api, holder) else {
+            continue;
+        };
+        for media in members(api, &holder.child("content")) {
+            collect(api, &media, &OF_MEDIA_TYPES, found);
+            for encoding in members(api, &media.child("encoding")) {
+                collect(api, &encoding, &OF_ENCODINGS, found);
             }
         }
     }
+}
+
+fn collect(api: &Api, place: &Position, fields: &[&'static str], found: &mut Found) {
+    let names = names(api, place);
+    for field in fields {
+        if names.iter().any(|name| name == field) {
+            found.entry(*field).or_default().insert(place.child(field));
+        }
+    }
+}
+
+/// The members of the object at `place`, without extensions, and with their references followed.
+fn members(api: &Api, place: &Position) -> Vec<Position> {
+    let names = names(api, place);
+    let standard = names.iter().filter(|name| !name.starts_with("x-"));
+    standard.filter_map(|name| reference::resolve(api, &place.child(name)).ok()).collect()
+}
+
+fn names(api: &Api, place: &Position) -> Vec<String> {
+    let file = api.sources.file(place.file);
+    let members = file.at(&place.pointer).map(Tree::members).unwrap_or_default();
+    members.iter().map(|(name, _)| name.to_string()).collect()
 }

@@ -20,8 +20,9 @@ pub fn of_media(api: &Api, place: &Position, media: &Tree) -> Option<Position> {
         // An unresolved reference only loses an example, so it is not reported.
         let found = reference::resolve(api, &place.child("examples").child(name)).ok()?;
         let file = api.sources.file(found.file);
-        file.at(&found.pointer)?.get("value")?;
-        Some(found.child("value"))
+        let example = file.at(&found.pointer)?;
+        let mut keys = ["dataValue", "value"].into_iter();
+        Some(found.child(keys.find(|key| example.get(key).is_some())?))
     })
 }
 

@@ -165,6 +165,10 @@ impl MediaType {
         essence == "application/json" && bare || essence.contains('*')
     }
 
+    pub fn is_multipart(&self) -> bool {
+        self.essence() == "multipart/form-data"
+    }
+
     pub fn is_form(&self) -> bool {
         let essence = self.essence();
         essence == "application/x-www-form-urlencoded" || essence == "multipart/form-data"

@@ -1,7 +1,7 @@
 //! Rewrites an operation of any OpenAPI version as 3.0 JSON for `openapiv3`. Each schema becomes a `$ref` to an index
 //! in [`Places`], so that it is only parsed on demand. Parameters, which may be most of a document, skip that detour.
 
-use super::{duplicate, example, style};
+use super::{duplicate, encoding, example, style};
 use crate::diagnostic::Sink;
 use crate::openapi::{Api, Dialect, Location, Parameter, reference};
 use crate::source::{Position, Tree};
@@ -108,7 +108,7 @@ pub fn operation(
                 let has_schema = parameter.get("schema").is_some();
                 let media = first_content(parameter).filter(|_| !has_schema);
                 let schema = match &media {
-                    Some(media) => place.child("content").child(media).child("schema"),
+                    Some(media) => media_at(api, &place, media, sink).child("schema"),
                     None if has_schema => place.child("schema"),
                     // 2.0 has the keywords of the schema in the parameter itself.
                     None => place.clone(),
@@ -119,6 +119,11 @@ pub fn operation(
                     sink.push(style::unsupported_media(&place, &name, media, required));
                     continue;
                 }
+                let description = if written == place {
+                    text(parameter, "description")
+                } else {
+                    description(api, &written).unwrap_or_default()
+                };
                 let (style, written) = style::of(api, parameter, &location);
                 // A path parameter may be declared as it is written in the template: `path+`.
                 let name = match known {
@@ -130,13 +135,21 @@ pub fn operation(
                     location: known,
                     required: required || known == Location::Path,
                     schema: Some(schema),
-                    description: text(parameter, "description"),
+                    description,
                     position: place,
                     style,
                     written,
                 });
             }
-            "querystring" => sink.push(style::whole_query(&place, &name, required)),
+            "querystring" => {
+                let media = first_content(parameter).filter(|media| media.contains("urlencoded"));
+                let form = media.map(|media| media_at(api, &place, &media, sink).child("schema"));
+                let fields = form.map(|form| encoding::query_parameters(api, &form, required));
+                match fields {
+                    Some(fields) if !fields.is_empty() => places.parameters.extend(fields),
+                    _ => sink.push(style::whole_query(&place, &name, required)),
+                }
+            }
             _ => sink.push(style::invalid_location(&place, &name, &location)),
         }
     }
@@ -207,16 +220,41 @@ fn request(
     let body = file.at(&place.pointer)?;
     Some(json!({
         "required": flag(body, "required"),
-        "content": content(api, &place, body, places),
+        "content": content(api, &place, body, places, sink),
     }))
 }
 
-fn content(api: &Api, place: &Position, node: &Tree, places: &mut Places) -> Value {
+/// The Media Type Object `name` in the `content` at `owner`. Since 3.2 it may be a reference.
+fn media_at(api: &Api, owner: &Position, name: &str, sink: &mut Sink) -> Position {
+    let written = owner.child("content").child(name);
+    reference::resolve_or_report(api, &written, "read as a body without a schema", sink).unwrap_or(written)
+}
+
+/// The description of the object at `place`. Since 3.1, a reference may override that of its target.
+fn description(api: &Api, place: &Position) -> Option<String> {
+    let mut steps = reference::steps(api, place);
+    if api.dialect != Dialect::V31 {
+        steps.drain(..steps.len() - 1);
+    }
+    steps.iter().find_map(|step| {
+        let file = api.sources.file(step.file);
+        Some(file.at(&step.pointer)?.get("description")?.as_str()?.to_owned())
+    })
+}
+
+fn content(api: &Api, owner: &Position, node: &Tree, places: &mut Places, sink: &mut Sink) -> Value {
     let mut content = Map::new();
-    for (name, media) in node.get("content").map(Tree::members).unwrap_or_default() {
+    for (name, _) in node.get("content").map(Tree::members).unwrap_or_default() {
+        let place = media_at(api, owner, name, sink);
+        let file = api.sources.file(place.file);
+        let Some(media) = file.at(&place.pointer) else {
+            continue;
+        };
+        if name.starts_with("multipart/form-data") || name.contains("urlencoded") {
+            encoding::report_unsupported(api, &place, media, sink);
+        }
         let mut value = Map::new();
         if media.get("schema").is_some() {
-            let place = place.child("content").child(name);
             let example = example::of_media(api, &place, media);
             let schema = places.body(place.child("schema"), example);
             value.insert("schema".to_owned(), schema);
@@ -283,7 +321,7 @@ fn responses(
                 media(&media_types(api, node, "produces"), &schema)
             }
             Dialect::V2 => json!({}),
-            Dialect::V3 | Dialect::V31 => content(api, &place, response, places),
+            Dialect::V3 | Dialect::V31 => content(api, &place, response, places, sink),
         };
         let headers: Map<String, Value> = response
             .get("headers")
@@ -338,6 +376,7 @@ fn text(node: &Tree, name: &str) -> String {
         .to_owned()
 }
 
+/// Some documents have it in quotes.
 fn flag(node: &Tree, name: &str) -> bool {
-    node.get(name).and_then(Tree::as_bool).unwrap_or(false)
+    node.get(name).and_then(Tree::scalar_text).as_deref() == Some("true")
 }

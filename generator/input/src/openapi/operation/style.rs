@@ -2,7 +2,7 @@
 
 use crate::diagnostic::{Code, Diagnostic};
 use crate::model::Style;
-use crate::openapi::{Api, Dialect, Property, Shape, Written, extension};
+use crate::openapi::{Api, Dialect, Shape, Written, extension};
 use crate::source::{Position, Tree};
 
 /// The serialisation of the parameter `node`, whose `in` is `location`.
@@ -56,31 +56,7 @@ pub fn of(api: &Api, node: &Tree, location: &str) -> (Option<Style>, Written) {
     }
 }
 
-/// The separator of an array's elements in a form body; `None` if each is a field of its own. Fields are serialised
-/// like query parameters; 3.0 specifies that under `encoding`, beside the schema `form`.
-pub fn separator(api: &Api, form: &Position, field: &Property) -> Option<&'static str> {
-    let (file, pointer) = match api
-        .sources
-        .file(field.schema.file)
-        .at(&field.schema.pointer)
-        .and_then(|node| node.get("in"))
-    {
-        Some(_) => (field.schema.file, field.schema.pointer.clone()),
-        None => (
-            form.file,
-            form.pointer.parent().child("encoding").child(&field.name),
-        ),
-    };
-    match of(api, api.sources.file(file).at(&pointer)?, "query").0? {
-        Style::Commas | Style::CookieCommas => Some(","),
-        Style::Spaces => Some(" "),
-        Style::Pipes => Some("|"),
-        Style::Tabs => Some("\t"),
-        Style::Members | Style::Json | Style::Reserved | Style::Cookie => None,
-    }
-}
-
-fn is_json(media: &str) -> bool {
+pub fn is_json(media: &str) -> bool {
     let essence = media.split(';').next().unwrap_or("").trim();
     essence.ends_with("/json") || essence.ends_with("+json")
 }
@@ -109,7 +85,7 @@ pub fn unsupported_media(place: &Position, name: &str, media: &str, required: bo
 pub fn whole_query(place: &Position, name: &str, required: bool) -> Diagnostic {
     left_out(
         place,
-        &format!("parameter `{name}` is `in: querystring`, which is not supported"),
+        &format!("parameter `{name}` is `in: querystring`, which is supported only as a form with properties"),
         required,
     )
 }

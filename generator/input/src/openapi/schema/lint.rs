@@ -59,10 +59,10 @@ impl ValueType {
             (Self::List, Tree::Array(_))
             | (Self::Object, Tree::Object(_))
             | (Self::Text, Tree::String(_))
-            | (Self::Number, Tree::Number(_))
             | (Self::Flag, Tree::Boolean(_))
             | (Self::Schema, Tree::Object(_) | Tree::Boolean(_) | Tree::Array(_))
             | (Self::Type, Tree::String(_)) => true,
+            (Self::Number, quoted) => super::keyword::bounds::digits(quoted).is_some(),
             (Self::Type, Tree::Array(several)) => several
                 .iter()
                 .all(|one| matches!(one, Tree::String(_) | Tree::Null)),

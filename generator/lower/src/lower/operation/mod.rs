@@ -2,7 +2,7 @@
 //!
 //! | Question | Modules |
 //! | --- | --- |
-//! | Which requests does a resource have? | `crud`, `further_reads`, `request` |
+//! | Which requests does a resource have? | `crud`, `further_reads`, `request`; `forms` for the fields of a form body |
 //! | Where is the object in each body? | `bodies`, `named_envelopes`, `list_bodies`, `repeated_object` |
 //! | Where are its id and its values, if not in the path and the body? | `keys`, `placed_values`, `query_values`; `list_scope` for the path of a list |
 //! | Which parameters become attributes, and under which names? | `arguments`, `filters`, `stated_arguments`, `parameter`, `parameter_names` |
@@ -17,6 +17,7 @@ pub mod bodies;
 pub mod conditional_headers;
 pub mod crud;
 pub mod filters;
+mod forms;
 pub mod further_reads;
 pub mod import_id;
 pub mod keys;

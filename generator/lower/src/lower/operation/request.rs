@@ -1,6 +1,6 @@
 //! Converts an OpenAPI operation into a request of the model: path bindings, constants, media type and envelopes.
 
-use super::conditional_headers;
+use super::{conditional_headers, forms};
 use crate::infer::{self, json_pointer};
 use crate::lower::body::envelope;
 use crate::lower::provider::server::Servers;
@@ -10,7 +10,7 @@ use crate::mapping::OperationMapping;
 use crate::model::{
     Argument, AttributeMap, BYTES, Body, Method, Operation, Operations, Part, Sent, Whole,
 };
-use crate::openapi::{self, Api, Encoding, MediaType, Schema, Shape, WHOLE};
+use crate::openapi::{self, Api, Encoding, MediaType, Shape, WHOLE};
 use std::collections::BTreeMap;
 use tfsdk_conventions::placeholder;
 
@@ -64,8 +64,9 @@ pub fn lower(
             json_pointer::normalize,
         ),
         media_type: sent.map(|media| media.name.clone()).unwrap_or_default(),
-        brackets: sent.is_some_and(|media| media.brackets && media.is_form()),
-        parts: sent.map(|media| parts(api, media)).unwrap_or_default(),
+        scim: false,
+        brackets: sent.is_some_and(|media| forms::has_only_brackets(api, media)),
+        parts: sent.map(|media| forms::parts(api, media)).unwrap_or_default(),
         content: sent.and_then(whole),
         answers: None,
         paging: None,
@@ -109,35 +110,6 @@ fn unescaped(constant: &str) -> &str {
         .unwrap_or(constant)
 }
 
-/// The form fields that are files, or have an explicit content type or separator.
-fn parts(api: &Api, media: &MediaType) -> BTreeMap<String, Part> {
-    let Some(place) = media.schema.as_ref().filter(|_| media.is_form()) else {
-        return BTreeMap::new();
-    };
-    let multipart = media.essence() == "multipart/form-data";
-    let form = infer::flat(api, place);
-    let parts = form.properties().iter().filter_map(|property| {
-        let schema = api.schema(&property.schema);
-        let stated = media.types.get(&property.name);
-        let part = match multipart && is_file(api, &schema) {
-            true => {
-                let of_type = stated.map_or("application/octet-stream", String::as_str);
-                Part::File(format!("{of_type}, */*"))
-            }
-            false => match (&schema.shape, openapi::separator(api, place, property)) {
-                (Shape::Array(_), Some(separator)) => Part::Joined(separator.to_owned()),
-                _ => Part::Typed(
-                    stated
-                        .filter(|stated| multipart || stated.ends_with("json"))?
-                        .clone(),
-                ),
-            },
-        };
-        Some((property.name.clone(), part))
-    });
-    parts.collect()
-}
-
 /// Sends `{}` with a DELETE that requires a JSON body but nothing in it, as Cloudflare's do.
 pub fn supply_required_body(api: &Api, delete: &openapi::Operation, call: &mut Operation) {
     let accepts_empty = |media: &openapi::MediaType| {
@@ -166,7 +138,7 @@ pub fn describe_bytes(operations: &Operations, attributes: &mut AttributeMap) {
     for call in calls.into_iter().flatten() {
         let files = call.parts.iter().filter_map(|(wire, part)| match part {
             Part::File(_) => Some(wire),
-            Part::Typed(_) | Part::Joined(_) => None,
+            _ => None,
         });
         let files: Vec<&String> = files.collect();
         for (name, attribute) in &mut *attributes {
@@ -183,14 +155,6 @@ pub fn describe_bytes(operations: &Operations, attributes: &mut AttributeMap) {
                 attribute.description = text.trim().to_owned();
             }
         }
-    }
-}
-
-fn is_file(api: &Api, schema: &Schema) -> bool {
-    match &schema.shape {
-        Shape::String => schema.format == "binary",
-        Shape::Array(Some(element)) => api.schema(element).format == "binary",
-        _ => false,
     }
 }
 

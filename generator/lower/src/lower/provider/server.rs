@@ -145,6 +145,7 @@ impl<'a> Servers<'a> {
                 "" => "/".to_owned(),
                 path => path.to_owned(),
             },
+            _ if template.is_empty() => "/".to_owned(),
             _ => template,
         };
         let path = host(&main).map_or(main.as_str(), |(_, path)| path);

@@ -138,7 +138,7 @@ fn encoded(operation: &Operation, mut body: Json) -> Result<(Bytes, String), Fai
     };
     Ok(match Encoding::of(operation) {
         Encoding::UrlEncoded => (
-            form::url_encoded(&body, operation.brackets).into(),
+            form::url_encoded(&body, operation.parts, operation.brackets).into(),
             stated.to_owned(),
         ),
         Encoding::Multipart => multipart::write(&body, operation.parts)?,

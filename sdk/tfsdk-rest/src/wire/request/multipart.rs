@@ -1,6 +1,6 @@
 //! Builds `multipart/form-data` bodies (RFC 7578) of text, JSON and files.
 
-use super::form::{members, text};
+use super::form::{fields, text};
 use super::upload;
 use crate::declaration::Part;
 use crate::failure::Failure;
@@ -25,11 +25,12 @@ pub(super) fn write(
     declared: &'static [(&'static str, Part)],
 ) -> Result<(Bytes, String), Failure> {
     let mut parts = Vec::new();
-    for (name, value) in members(json) {
+    for (name, value) in &fields(json, declared) {
         let declared = declared.iter().find(|(declared, _)| declared == name);
         let declared = declared.map(|(_, part)| *part);
+        let is_json = matches!(declared, Some(Part::Typed(name)) if name.contains("json"));
         match value {
-            Json::Array(elements) if !matches!(declared, Some(Part::Typed(_))) => {
+            Json::Array(elements) if !is_json => {
                 for element in elements {
                     parts.push(part(name, element, declared)?);
                 }

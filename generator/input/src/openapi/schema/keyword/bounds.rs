@@ -3,11 +3,34 @@
 use crate::openapi::schema::composition::all_of;
 use crate::source::Tree;
 
+/// The digits of the keyword `name`.
 pub fn number(node: &Tree, name: &str) -> Option<String> {
-    match node.get(name) {
-        Some(Tree::Number(digits)) => Some(digits.to_string()),
+    digits(node.get(name)?)
+}
+
+/// Some documents have their numbers in quotes.
+pub fn digits(value: &Tree) -> Option<String> {
+    match value {
+        Tree::Number(digits) => Some(digits.to_string()),
+        Tree::String(text) => {
+            let text = text.trim();
+            let is_number = serde_json::from_str::<serde_json::Number>(text).is_ok();
+            is_number.then(|| plain(text))?
+        }
         _ => None,
     }
+}
+
+/// A JSON number as the parser of documents spells it: without an exponent or trailing zeros.
+fn plain(number: &str) -> Option<String> {
+    if number.contains(['e', 'E']) {
+        let value: f64 = number.parse().ok()?;
+        return value.is_finite().then(|| value.to_string());
+    }
+    if number.contains('.') {
+        return Some(number.trim_end_matches('0').trim_end_matches('.').to_owned());
+    }
+    Some(number.to_owned())
 }
 
 /// The `format`, or else the one that 3.1's `contentEncoding` and `contentMediaType` imply.
@@ -51,9 +74,8 @@ pub fn bound(
 ) -> (Option<String>, Option<String>) {
     let (inclusive, exclusive) = match node.get(exclusive) {
         // In 3.1 the exclusive keyword is a number; in 3.0 it is a flag on the other keyword.
-        Some(Tree::Number(digits)) => (number(node, name), Some(digits.to_string())),
         Some(Tree::Boolean(true)) => (None, number(node, name)),
-        _ => (number(node, name), None),
+        _ => (number(node, name), number(node, exclusive)),
     };
     let moved = exclusive
         .as_ref()

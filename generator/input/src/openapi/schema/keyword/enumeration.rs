@@ -84,6 +84,22 @@ pub(crate) fn normalise(schema: &mut Schema, node: &Tree, diagnostics: &mut Vec<
     );
 }
 
+/// Reads a default in quotes, such as `"10"` for an integer, as a value of the schema's type.
+pub(crate) fn unquote_default(schema: &mut Schema) {
+    let Some(quoted @ Tree::String(_)) = &schema.default else {
+        return;
+    };
+    let value = match schema.shape {
+        Shape::Integer | Shape::Number => super::bounds::digits(quoted)
+            .and_then(|digits| typed(&schema.shape, &Tree::Number(digits.as_str().into()))),
+        Shape::Boolean => typed(&schema.shape, quoted),
+        _ => None,
+    };
+    if value.is_some() {
+        schema.default = value;
+    }
+}
+
 fn keyword(node: &Tree) -> &'static str {
     match node.get("const") {
         Some(_) => "const",
