@@ -85,6 +85,41 @@ pub(crate) fn form(schema: &Schema, fields: Vec<(String, String)>) -> Value {
     body
 }
 
+/// Names the members of objects with brackets, where `encodings` explode or join them.
+pub(crate) fn with_brackets(
+    schema: &Schema,
+    encodings: &Value,
+    fields: Vec<(String, String)>,
+) -> Vec<(String, String)> {
+    let all = encodings.as_object().into_iter().flatten();
+    let exploded: Vec<&String> = all
+        .filter(|(_, encoding)| encoding["explode"] == true)
+        .map(|(name, _)| name)
+        .collect();
+    let mut named = Vec::new();
+    for (name, text) in fields {
+        let declared = exploded
+            .iter()
+            .find(|object| schema.property(object).has(&name));
+        let owner = declared.or(exploded.first()).filter(|_| !schema.has(&name));
+        let separator = encodings[&name]["x-mock-separator"].as_str();
+        match (owner, separator) {
+            (Some(object), _) => named.push((format!("{object}[{name}]"), text)),
+            (None, Some(separator)) if text.contains(separator) => {
+                let pieces: Vec<&str> = text.split(separator).collect();
+                let (pairs, _) = pieces.as_chunks::<2>();
+                named.extend(
+                    pairs
+                        .iter()
+                        .map(|&[key, value]| (format!("{name}[{key}]"), value.to_owned())),
+                );
+            }
+            (None, _) => named.push((name, text)),
+        }
+    }
+    named
+}
+
 pub(crate) fn append(slot: &mut Value, text: &str) {
     match slot {
         Value::Null => *slot = json!(text),

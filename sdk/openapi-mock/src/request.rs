@@ -251,6 +251,8 @@ impl<'a> Request<'a> {
         self.body_schema = media.map_or(&Value::Null, |(_, media)| &media["schema"]);
         let form = |fields: Vec<_>| {
             let schema = self.document.schema(self.body_schema);
+            let encodings = media.map_or(&Value::Null, |(_, media)| &media["encoding"]);
+            let fields = codec::with_brackets(&schema, encodings, fields);
             codec::typed(&schema, codec::form(&schema, fields))
         };
         self.body = if is_form {

@@ -358,7 +358,8 @@ fn update(
         ..store.new_entry(split(&key).0)
     });
     let (body, schema) = sent(request, object);
-    let operations = elements(request.body.get("patch").unwrap_or(&request.body));
+    let wrapped = request.body.get("patch").or(request.body.get("Operations"));
+    let operations = elements(wrapped.unwrap_or(&request.body));
     let is_patch = match operations.first() {
         Some(first) => first["op"].is_string(),
         None => request.body.is_array() && schema.items().has("op"),

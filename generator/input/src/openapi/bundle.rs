@@ -6,8 +6,8 @@
 pub(super) mod test_document;
 
 use super::{
-    Api, Envelope, Location, MediaType, Operation, Parameter, SecurityScheme, Way, Written,
-    reference,
+    Api, Envelope, FieldStyle, Location, MediaType, Operation, Parameter, Property, SecurityScheme,
+    Shape, Way, Written, field_style, reference,
 };
 use crate::source::{Position, Tree};
 use foldhash::HashMap;
@@ -101,6 +101,30 @@ fn frame(api: &Api) -> Value {
     document
 }
 
+/// The encodings of a form's objects that a server cannot recognise by their fields.
+fn object_encodings(api: &Api, media: &MediaType) -> Vec<(String, Value)> {
+    let Some(form) = media.schema.as_ref().filter(|_| media.is_form()) else {
+        return Vec::new();
+    };
+    let encoding = |field: &Property| {
+        let encoding = match field_style(api, media, field)? {
+            FieldStyle::Exploded => json!({"explode": true}),
+            FieldStyle::Joined(separator) => json!({"x-mock-separator": separator}),
+            FieldStyle::Brackets => return None,
+        };
+        let is_object = matches!(
+            api.schema(&field.schema).shape,
+            Shape::Object(_) | Shape::Union(_)
+        );
+        is_object.then(|| (field.name.clone(), encoding))
+    };
+    api.schema(form)
+        .properties()
+        .iter()
+        .filter_map(encoding)
+        .collect()
+}
+
 /// Builds a JSON object. Unlike `json!`, it does not copy the values.
 fn object<const N: usize>(members: [(&str, Value); N]) -> Value {
     let mut object = Map::new();
@@ -178,7 +202,7 @@ impl Bundler<'_> {
 
     fn content(&mut self, content: &[MediaType]) -> Value {
         let entries = content.iter().map(|media| {
-            let entry = match (&media.schema, media.whole) {
+            let mut entry = match (&media.schema, media.whole) {
                 // A form whose credential has moved to the provider block is still sent as the document has it.
                 (Some(schema), None) => {
                     let documented = self.api.origin(schema);
@@ -186,6 +210,9 @@ impl Bundler<'_> {
                 }
                 _ => json!({}),
             };
+            for (name, encoding) in object_encodings(self.api, media) {
+                entry["encoding"][name] = encoding;
+            }
             (media.name.clone(), entry)
         });
         entries.collect()

@@ -52,7 +52,11 @@ fn apply_overlay(sources: &Sources, documents: &mut [Document], overlay: usize, 
         Some(actions @ Tree::Array(_)) => actions,
         Some(other) => {
             let message = format!("`actions` is {}, but must be a list", other.kind());
-            return sink.push(*error(&place, message, "begin each action with `- target:`"));
+            return sink.push(*error(
+                &place,
+                message,
+                "begin each action with `- target:`",
+            ));
         }
     };
     let mut extended = extended(sources, documents, overlay, sink);
@@ -102,7 +106,8 @@ fn extended<'a>(
         );
     }
     let all = documents.iter_mut();
-    all.filter(|document| !is_known || is_named(document)).collect()
+    all.filter(|document| !is_known || is_named(document))
+        .collect()
 }
 
 /// Since Overlay 1.1, which `is_strict`, values of different types cannot be merged.
@@ -212,11 +217,19 @@ fn check_same_kind(
     }
     let kinds: Vec<&str> = kinds.into_iter().collect();
     let message = format!("`target` selects {}", kinds.join(" and "));
-    Err(error(place, message, "write one action for each type of value"))
+    Err(error(
+        place,
+        message,
+        "write one action for each type of value",
+    ))
 }
 
 fn incompatible(mismatch: &Mismatch, place: &Position) -> Box<Diagnostic> {
-    let Mismatch { pointer, target, update } = mismatch;
+    let Mismatch {
+        pointer,
+        target,
+        update,
+    } = mismatch;
     let message = format!("`#{pointer}` is {target}, and {update} cannot be merged into it");
     let help = "to replace it, `remove` it in an earlier action, and update the enclosing object";
     error(place, message, help)
@@ -224,7 +237,11 @@ fn incompatible(mismatch: &Mismatch, place: &Position) -> Box<Diagnostic> {
 
 fn error(place: &Position, message: impl Into<String>, help: &str) -> Box<Diagnostic> {
     let message: String = message.into();
-    Box::new(Diagnostic::error(Code::Overlay, message).at_value(place, "").help(help))
+    Box::new(
+        Diagnostic::error(Code::Overlay, message)
+            .at_value(place, "")
+            .help(help),
+    )
 }
 
 #[cfg(test)]

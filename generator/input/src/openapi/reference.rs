@@ -29,10 +29,14 @@ pub fn step(
     }
     let reference = node.get("$dynamicRef")?.as_str()?;
     if is_overridden(api, position.file, reference) {
-        let message = format!("several schemas declare the `$dynamicAnchor` of `{reference}`, and dynamic scopes are not supported");
+        let message = format!(
+            "several schemas declare the `$dynamicAnchor` of `{reference}`, and dynamic scopes are not supported"
+        );
         let warning = Diagnostic::warning(Code::Unread, message)
             .at_value(&position.child("$dynamicRef"), "referred to here")
-            .help("use an overlay to give each use of the generic schema a copy with a plain `$ref`");
+            .help(
+                "use an overlay to give each use of the generic schema a copy with a plain `$ref`",
+            );
         return Some(Err(Box::new(warning)));
     }
     Some(target(api, position, reference))
@@ -227,12 +231,17 @@ fn find_by_uri(api: &Api, position: &Position, name: &str) -> Option<Position> {
             Some(Position { file, pointer })
         })
     };
-    if !std::iter::once(&position.file).chain(&api.documents).any(|file| api.has_anchors(*file)) {
+    if !std::iter::once(&position.file)
+        .chain(&api.documents)
+        .any(|file| api.has_anchors(*file))
+    {
         return None;
     }
     let base = anchor::base_at(&api.sources.file(position.file), &position.pointer);
     let resolved = base.and_then(|base| base.join(name).ok());
-    resolved.and_then(|uri| find(uri.as_str())).or_else(|| find(name))
+    resolved
+        .and_then(|uri| find(uri.as_str()))
+        .or_else(|| find(name))
 }
 
 /// The target of `fragment` in the schema `resource`, which has an `$id`.
@@ -241,12 +250,21 @@ fn in_resource(api: &Api, resource: &Position, fragment: &str) -> Option<Positio
     let inner = Pointer::from_fragment(fragment);
     let pointer = if fragment.is_empty() || fragment.starts_with('/') {
         let segments = inner.segments();
-        segments.fold(resource.pointer.clone(), |place, segment| place.child(&segment))
+        segments.fold(resource.pointer.clone(), |place, segment| {
+            place.child(&segment)
+        })
     } else {
-        anchor::within(file.at(&resource.pointer)?, &resource.pointer, inner.as_str())?
+        anchor::within(
+            file.at(&resource.pointer)?,
+            &resource.pointer,
+            inner.as_str(),
+        )?
     };
     file.at(&pointer)?;
-    Some(Position { file: resource.file, pointer })
+    Some(Position {
+        file: resource.file,
+        pointer,
+    })
 }
 
 /// The embedded schema with an `$id` to which a reference of only a `fragment` is relative. Many documents refer from
@@ -258,7 +276,10 @@ fn own_resource(api: &Api, position: &Position, fragment: &str) -> Option<Positi
     let file = api.sources.file(position.file);
     let pointer = anchor::resource_around(&file, &position.pointer)?;
     let is_embedded = pointer != Pointer::root();
-    is_embedded.then_some(Position { file: position.file, pointer })
+    is_embedded.then_some(Position {
+        file: position.file,
+        pointer,
+    })
 }
 
 /// Loads the other file or URL that a reference names.

@@ -86,7 +86,7 @@ pub fn wrap(api: &Api, schema: &Position, object: &Inside<'_>) -> (String, Posit
 
 /// Whether `name` is an update mask, which lists the properties that an update changes.
 pub fn is_mask(name: &str) -> bool {
-    fold(name) == "updatemask"
+    matches!(fold(name).as_str(), "updatemask" | "fieldmask")
 }
 
 /// Which properties an envelope may have besides the object and metadata such as links.

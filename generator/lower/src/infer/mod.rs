@@ -82,7 +82,7 @@ pub use envelope::{
     Inside, elements, elements_of_part, inside, is_mask, payload, possible, unwrap, unwrap_part,
     wrap,
 };
-pub use json_patch::commands;
+pub use json_patch::{commands, scim_operations};
 pub use keywords::is_single;
 pub use names::noun;
 pub(crate) use names::{drop_modules, make_nouns, make_standalone, plain_name, plural, polish};

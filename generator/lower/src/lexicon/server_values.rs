@@ -86,6 +86,11 @@ pub const CHOSEN_NAMES: [&str; 13] = [
 /// Last words in the name of an object's version.
 pub const VERSION_NOUNS: &str = "etag fingerprint generation rev revision version";
 
+/// Words around that name in an update's input, as in `ifRevision` and `if_generation_match`.
+pub const PRECONDITION_WORDS: [&str; 10] = [
+    "base", "current", "expected", "if", "known", "last", "match", "old", "prev", "previous",
+];
+
 /// Words in the names of computed values that configurations refer to.
 pub const OUTPUT_WORDS: &str = "address arn certificate cidr dns domain endpoint error fqdn host hostname ip ipv4 \
     ipv6 phase record state status uri url verification";

@@ -1,6 +1,7 @@
 //! The model of request bodies and updates: what is sent, update masks, cleared values and the steps of further requests.
 
 use serde::{Deserialize, Serialize};
+use tfsdk_conventions::PropertyPath;
 use tfsdk_conventions::placeholder::{ElementEdit, Side};
 
 /// What a request body holds.
@@ -31,8 +32,19 @@ pub enum Mask {
     Joined(String),
     /// In this parameter of the query, once for each.
     Repeated(String),
-    /// In this property of the body.
+    /// In this property of the body, with commas. A pointer that ends in `/*` is that of a list.
     Body(String),
+}
+
+impl Mask {
+    /// Whether the mask is, or is inside, this top-level property of the body.
+    pub fn is_in_property(&self, name: &str) -> bool {
+        let Mask::Body(place) = self else {
+            return false;
+        };
+        let steps = PropertyPath::new(place).to_steps();
+        steps.first().is_some_and(|first| first == name)
+    }
 }
 
 /// What is sent for an attribute that was removed from the configuration.

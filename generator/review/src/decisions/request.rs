@@ -180,6 +180,7 @@ fn body(label: Label, call: &Operation) -> Vec<String> {
         (_, Body::ByMethod) if call.method == Method::Patch => "the changed arguments".to_owned(),
         (_, Body::Changed) => "the changed arguments".to_owned(),
         (_, Body::ByMethod | Body::Full) => ALL.to_owned(),
+        (_, Body::JsonPatch) if call.scim => "the changes as a SCIM PatchOp".to_owned(),
         (_, Body::JsonPatch) => "the changes as a JSON Patch".to_owned(),
         (_, Body::Echo) => "the object as it was read, with the changes".to_owned(),
         (_, Body::Only(names)) => words(names),

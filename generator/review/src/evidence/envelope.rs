@@ -7,7 +7,7 @@ use crate::fit::body::Body;
 use crate::row::{Label, Row};
 use crate::spelling::{first_words, word};
 use gen_input::openapi::{Api, Envelope};
-use gen_model::model::{self, Mask, Method, Operation, Returned, Sign, Told};
+use gen_model::model::{self, Method, Operation, Returned, Sign, Told};
 use serde_json::{Value as Json, json};
 
 const MOST_NAMES: usize = 20;
@@ -108,7 +108,10 @@ pub fn unsent(
         path, name, body, ..
     } in outside(document.api, &sent, &whole, "")
     {
-        let is_mask = matches!(&call.mask, Some(Mask::Body(mask)) if *mask == name);
+        let is_mask = call
+            .mask
+            .as_ref()
+            .is_some_and(|mask| mask.is_in_property(&name));
         let is_input = body.is_required || body.schemas.iter().any(|schema| !schema.read_only);
         if !is_input || is_mask || is_named(&name) {
             continue;

@@ -56,7 +56,11 @@ pub fn exception(
         let mut schemas = property.schemas.iter();
         schemas.any(|schema| !schema.write_only && (!schema.read_only || managed.echoes(call)))
     });
-    let text = if matches!(&call.mask, Some(Mask::Body(own)) if own == name) {
+    let text = if call
+        .mask
+        .as_ref()
+        .is_some_and(|mask| mask.is_in_property(name))
+    {
         "except as the update mask"
     } else if managed.may_add(name) {
         "unless a jq expression adds it"

@@ -22,6 +22,6 @@ pub enum Mask {
     Joined(&'static str),
     /// In this query parameter, repeated for each property.
     Repeated(&'static str),
-    /// In this top-level body property, comma-separated.
+    /// In this top-level body property, comma-separated. A pointer that ends in `/*` is that of a list.
     Body(&'static str),
 }

@@ -117,11 +117,17 @@ fn open(
     known: &[usize],
     sink: &mut Sink,
 ) -> Option<usize> {
-    read(sources, name, known).map_err(|error| sink.push(*error)).ok()
+    read(sources, name, known)
+        .map_err(|error| sink.push(*error))
+        .ok()
 }
 
 /// Reads a file, unless it is one of `known`.
-fn read(sources: &Sources, name: &Placed<String>, known: &[usize]) -> Result<usize, Box<Diagnostic>> {
+fn read(
+    sources: &Sources,
+    name: &Placed<String>,
+    known: &[usize],
+) -> Result<usize, Box<Diagnostic>> {
     let file = sources.file(name.position.file);
     let folder = file.path.parent().unwrap_or(Path::new(""));
     let found = match destination(&file, &name.value) {
@@ -133,7 +139,9 @@ fn read(sources: &Sources, name: &Placed<String>, known: &[usize]) -> Result<usi
         }
     };
     match found {
-        Err(error) if error.labels.is_empty() => Err(Box::new(error.at_value(&name.position, "named here"))),
+        Err(error) if error.labels.is_empty() => {
+            Err(Box::new(error.at_value(&name.position, "named here")))
+        }
         found => found,
     }
 }

@@ -71,9 +71,15 @@ fn scheme_name(written: &str) -> String {
 /// The schemes in other files that the requirements of the current document name.
 fn external_schemes(api: &Api, declared: &Tree, sink: &mut Sink) -> Vec<(String, Position)> {
     let source = api.sources.file(api.file);
-    let items = source.tree.get("paths").map(Tree::members).unwrap_or_default();
+    let items = source
+        .tree
+        .get("paths")
+        .map(Tree::members)
+        .unwrap_or_default();
     let operations = items.iter().flat_map(|(_, item)| item.members());
-    let holders = operations.map(|(_, operation)| operation).chain([&source.tree]);
+    let holders = operations
+        .map(|(_, operation)| operation)
+        .chain([&source.tree]);
     let names = holders.filter_map(requirements).flatten().flatten();
     let uris: BTreeSet<String> = names
         .filter(|name| name.contains('/') && declared.get(name).is_none())
@@ -84,9 +90,12 @@ fn external_schemes(api: &Api, declared: &Tree, sink: &mut Sink) -> Vec<(String,
         match crate::openapi::reference::named(api, &root, &uri) {
             Some(position) => found.push((uri, position)),
             None => sink.push(
-                Diagnostic::warning(Code::UnresolvedReference, format!("the security scheme `{uri}` cannot be resolved"))
-                    .at(&root.child("security"), "this security scheme is skipped")
-                    .help("correct the URI, or declare the scheme under `components.securitySchemes`"),
+                Diagnostic::warning(
+                    Code::UnresolvedReference,
+                    format!("the security scheme `{uri}` cannot be resolved"),
+                )
+                .at(&root.child("security"), "this security scheme is skipped")
+                .help("correct the URI, or declare the scheme under `components.securitySchemes`"),
             ),
         }
     }
@@ -114,7 +123,10 @@ pub fn read(api: &Api, sink: &mut Sink) -> Schemes {
     let source = api.sources.file(api.file);
     let none = Tree::Null;
     let schemes = source.at(&pointer).unwrap_or(&none);
-    let section = Position { file: api.file, pointer };
+    let section = Position {
+        file: api.file,
+        pointer,
+    };
     let declared = schemes.members().iter();
     let mut all: Vec<(String, Position)> = declared
         .map(|(name, _)| (name.to_string(), section.child(name)))

@@ -216,7 +216,9 @@ pub fn report_relative(api: &Api, position: &Position, node: &Tree, sink: &mut S
     if !is_path || !has_name || !is_valid || !overriding(node, base.as_ref()).is_empty() {
         return;
     }
-    let message = format!("the server URL `{url}` is relative to the URL of the document, which is not known");
+    let message = format!(
+        "the server URL `{url}` is relative to the URL of the document, which is not known"
+    );
     let diagnostic = if *position == Position::root(position.file) {
         Diagnostic::note(Code::Unread, message)
     } else {

@@ -54,7 +54,10 @@ fn report_dialect(api: &Api, sink: &mut Sink) {
     }
     sink.push(
         Diagnostic::note(Code::Unread, "this dialect of JSON Schema is unknown")
-            .at_value(&Position::root(api.file).child("jsonSchemaDialect"), "schemas are read as JSON Schema 2020-12")
+            .at_value(
+                &Position::root(api.file).child("jsonSchemaDialect"),
+                "schemas are read as JSON Schema 2020-12",
+            )
             .help("state in the mapping what the dialect's own keywords specify"),
     );
 }
@@ -91,11 +94,16 @@ fn collect(api: &Api, place: &Position, fields: &[&'static str], found: &mut Fou
 fn members(api: &Api, place: &Position) -> Vec<Position> {
     let names = names(api, place);
     let standard = names.iter().filter(|name| !name.starts_with("x-"));
-    standard.filter_map(|name| reference::resolve(api, &place.child(name)).ok()).collect()
+    standard
+        .filter_map(|name| reference::resolve(api, &place.child(name)).ok())
+        .collect()
 }
 
 fn names(api: &Api, place: &Position) -> Vec<String> {
     let file = api.sources.file(place.file);
-    let members = file.at(&place.pointer).map(Tree::members).unwrap_or_default();
+    let members = file
+        .at(&place.pointer)
+        .map(Tree::members)
+        .unwrap_or_default();
     members.iter().map(|(name, _)| name.to_string()).collect()
 }

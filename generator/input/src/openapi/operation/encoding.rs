@@ -11,7 +11,8 @@ use super::style;
 use crate::diagnostic::{Code, Diagnostic, Sink};
 use crate::model::Style;
 use crate::openapi::{
-    Api, Dialect, Location, MediaType, Operation, Parameter, Property, Schema, Shape, Written, reference,
+    Api, Dialect, Location, MediaType, Operation, Parameter, Property, Schema, Shape, Written,
+    reference,
 };
 use crate::source::{Position, Tree};
 
@@ -73,7 +74,9 @@ pub(super) fn query_parameters(api: &Api, form: &Position, is_required: bool) ->
         let file = api.sources.file(place.file);
         let (style, position) = match file.at(&place.pointer) {
             Some(node) if has_style(node) => (style::of(api, node, "query").0, place),
-            _ if matches!(schema.shape, Shape::Object(_)) => (Some(Style::Json), field.schema.clone()),
+            _ if matches!(schema.shape, Shape::Object(_)) => {
+                (Some(Style::Json), field.schema.clone())
+            }
             _ => (None, field.schema.clone()),
         };
         Parameter {
@@ -87,14 +90,21 @@ pub(super) fn query_parameters(api: &Api, form: &Position, is_required: bool) ->
             written: Written::Plain,
         }
     };
-    api.schema(form).properties().iter().map(parameter).collect()
+    api.schema(form)
+        .properties()
+        .iter()
+        .map(parameter)
+        .collect()
 }
 
 /// Gives the files of a multipart form the schema that they had before 3.1. Since then, a file is a property without a
 /// type. One that the response has too is JSON.
 pub(super) fn type_files(api: &Api, operation: &mut Operation) {
     let response = operation.success().cloned();
-    let requests = operation.request.iter_mut().flat_map(|request| &mut request.content);
+    let requests = operation
+        .request
+        .iter_mut()
+        .flat_map(|request| &mut request.content);
     for media in requests.filter(|media| media.is_multipart()) {
         let Some(place) = media.schema.clone() else {
             continue;
@@ -105,9 +115,17 @@ pub(super) fn type_files(api: &Api, operation: &mut Operation) {
             continue;
         };
         for field in &mut object.properties {
-            let is_json = media.types.get(&field.name).is_some_and(|name| style::is_json(name));
-            let is_returned = response.as_ref().is_some_and(|schema| schema.property(&field.name).is_some());
-            if !is_json && !is_returned && let Some(file) = as_files(api, &field.schema) {
+            let is_json = media
+                .types
+                .get(&field.name)
+                .is_some_and(|name| style::is_json(name));
+            let is_returned = response
+                .as_ref()
+                .is_some_and(|schema| schema.property(&field.name).is_some());
+            if !is_json
+                && !is_returned
+                && let Some(file) = as_files(api, &field.schema)
+            {
                 field.schema = file;
             }
         }
@@ -145,7 +163,8 @@ pub(super) fn report_unsupported(api: &Api, place: &Position, media: &Tree, sink
         for (header, _) in headers.unwrap_or_default() {
             let header_at = at.child("headers").child(header);
             if is_required(api, &header_at) && !is_sent_anyway(header) {
-                let message = format!("the part `{name}` is sent without its required header `{header}`");
+                let message =
+                    format!("the part `{name}` is sent without its required header `{header}`");
                 sink.push(unsupported(&header_at, message));
             }
         }
@@ -155,7 +174,9 @@ pub(super) fn report_unsupported(api: &Api, place: &Position, media: &Tree, sink
             && !has_style(encoding)
             && is_object(api, &place.child("schema"), name)
         {
-            let message = format!("the object `{name}` is sent as JSON, although its content type is `{types}`");
+            let message = format!(
+                "the object `{name}` is sent as JSON, although its content type is `{types}`"
+            );
             sink.push(unsupported(&at.child("contentType"), message));
         }
     }

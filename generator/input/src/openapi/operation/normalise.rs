@@ -227,7 +227,8 @@ fn request(
 /// The Media Type Object `name` in the `content` at `owner`. Since 3.2 it may be a reference.
 fn media_at(api: &Api, owner: &Position, name: &str, sink: &mut Sink) -> Position {
     let written = owner.child("content").child(name);
-    reference::resolve_or_report(api, &written, "read as a body without a schema", sink).unwrap_or(written)
+    reference::resolve_or_report(api, &written, "read as a body without a schema", sink)
+        .unwrap_or(written)
 }
 
 /// The description of the object at `place`. Since 3.1, a reference may override that of its target.
@@ -238,11 +239,22 @@ fn description(api: &Api, place: &Position) -> Option<String> {
     }
     steps.iter().find_map(|step| {
         let file = api.sources.file(step.file);
-        Some(file.at(&step.pointer)?.get("description")?.as_str()?.to_owned())
+        Some(
+            file.at(&step.pointer)?
+                .get("description")?
+                .as_str()?
+                .to_owned(),
+        )
     })
 }
 
-fn content(api: &Api, owner: &Position, node: &Tree, places: &mut Places, sink: &mut Sink) -> Value {
+fn content(
+    api: &Api,
+    owner: &Position,
+    node: &Tree,
+    places: &mut Places,
+    sink: &mut Sink,
+) -> Value {
     let mut content = Map::new();
     for (name, _) in node.get("content").map(Tree::members).unwrap_or_default() {
         let place = media_at(api, owner, name, sink);

@@ -85,7 +85,9 @@ pub fn unsupported_media(place: &Position, name: &str, media: &str, required: bo
 pub fn whole_query(place: &Position, name: &str, required: bool) -> Diagnostic {
     left_out(
         place,
-        &format!("parameter `{name}` is `in: querystring`, which is supported only as a form with properties"),
+        &format!(
+            "parameter `{name}` is `in: querystring`, which is supported only as a form with properties"
+        ),
         required,
     )
 }

@@ -5,7 +5,14 @@ use crate::diagnostic::{Code, Diagnostic, Sink, surely};
 use crate::source::{Pointer, Position, Tree};
 use serde_json_path::JsonPath;
 
-pub const OVERLAY_FIELDS: [&str; 6] = ["$self", "actions", "components", "extends", "info", "overlay"];
+pub const OVERLAY_FIELDS: [&str; 6] = [
+    "$self",
+    "actions",
+    "components",
+    "extends",
+    "info",
+    "overlay",
+];
 const ACTION_FIELDS: [&str; 6] = ["$ref", "copy", "description", "remove", "target", "update"];
 const REUSED_FIELDS: [&str; 4] = ["copy", "description", "remove", "update"];
 
@@ -65,7 +72,11 @@ fn change<'a>(
         Some((Tree::Boolean(false) | Tree::Null, _)) | None => {}
         Some((other, place)) => {
             let message = format!("`remove` is {}, but must be a boolean", other.kind());
-            return Err(error(&place, message, "write `remove: true`, without quotes"));
+            return Err(error(
+                &place,
+                message,
+                "write `remove: true`, without quotes",
+            ));
         }
     }
     match (field("update"), field("copy")) {
@@ -77,7 +88,11 @@ fn change<'a>(
         }
         (None, None) => {
             let message = "this overlay action has no `update`, `copy` or `remove`";
-            Err(error(position, message, "add `update: {…}` or `remove: true`"))
+            Err(error(
+                position,
+                message,
+                "add `update: {…}` or `remove: true`",
+            ))
         }
     }
 }
@@ -93,7 +108,13 @@ fn reused<'a>(
     let is_action = pointer.parent().as_str() == "/components/actions";
     let pointer = pointer.child("fields");
     match overlay.at(&pointer) {
-        Some(fields) if is_action => Ok((fields, Position { file: place.file, pointer })),
+        Some(fields) if is_action => Ok((
+            fields,
+            Position {
+                file: place.file,
+                pointer,
+            },
+        )),
         _ => {
             let message = "this `$ref` names no reusable action of the overlay";
             let help = "write `#/components/actions/NAME`, and give that action `fields`";
@@ -117,7 +138,11 @@ fn query(node: &Tree, place: Position) -> Result<Query, Box<Diagnostic>> {
     }
     let path = JsonPath::parse(text).map_err(|failure| {
         let cause = failure.message().replace("parser error", "invalid syntax");
-        error(&place, format!("`{field}` is not a JSONPath: {cause}"), SYNTAX)
+        error(
+            &place,
+            format!("`{field}` is not a JSONPath: {cause}"),
+            SYNTAX,
+        )
     })?;
     Ok(Query { path, cost, place })
 }

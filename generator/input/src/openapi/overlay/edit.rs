@@ -78,7 +78,8 @@ impl Document {
             .collect();
         found.sort_by_cached_key(|pointer| {
             let segments = pointer.segments();
-            let key: Vec<(Option<usize>, String)> = segments.map(|text| (text.parse().ok(), text)).collect();
+            let key: Vec<(Option<usize>, String)> =
+                segments.map(|text| (text.parse().ok(), text)).collect();
             Reverse(key)
         });
         found.dedup();
@@ -89,8 +90,13 @@ impl Document {
     pub fn copy(&mut self, source: &Pointer, targets: &[Pointer]) -> Option<Tree> {
         let node = self.tree.at(source)?;
         let (count, depth) = size(node);
-        let deepest = targets.iter().map(|target| target.segments().count()).max()?;
-        self.copied = self.copied.saturating_add(count.saturating_mul(targets.len()));
+        let deepest = targets
+            .iter()
+            .map(|target| target.segments().count())
+            .max()?;
+        self.copied = self
+            .copied
+            .saturating_add(count.saturating_mul(targets.len()));
         (self.copied <= MAX_COPIED && deepest + depth <= MAX_DEPTH).then(|| node.clone())
     }
 
@@ -203,7 +209,12 @@ impl Mismatch {
 
 /// Whether both are objects, lists or scalars.
 fn can_merge(target: &Tree, value: &Tree) -> bool {
-    let kind = |node: &Tree| (matches!(node, Tree::Object(_)), matches!(node, Tree::Array(_)));
+    let kind = |node: &Tree| {
+        (
+            matches!(node, Tree::Object(_)),
+            matches!(node, Tree::Array(_)),
+        )
+    };
     kind(target) == kind(value)
 }
 

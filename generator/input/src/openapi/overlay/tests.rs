@@ -71,7 +71,10 @@ fn lists_are_concatenated_and_scalars_replaced() {
         "1.1.0",
         "{target: $.info.tags, update: [b, c]}, {target: '$.list[*].n', update: 0}, {target: $.x, update: null}",
     );
-    assert_eq!(json, r#"{"info":{"title":"t","tags":["a","b","c"]},"list":[{"n":0},{"n":0},{"n":0}],"x":null}"#);
+    assert_eq!(
+        json,
+        r#"{"info":{"title":"t","tags":["a","b","c"]},"list":[{"n":0},{"n":0},{"n":0}],"x":null}"#
+    );
     assert!(codes.is_empty());
 }
 
@@ -82,7 +85,10 @@ fn a_copy_is_merged_like_an_update() {
         "{target: '$.list[0]', copy: $.info}, {target: $.info.tags, copy: $.x}, {target: $.x, copy: $.info.title},
          {target: '$.list[1,1]', remove: true}",
     );
-    assert_eq!(json, r#"{"info":{"title":"t","tags":["a",5]},"list":[{"n":1,"title":"t","tags":["a"]},{"n":3}],"x":"t"}"#);
+    assert_eq!(
+        json,
+        r#"{"info":{"title":"t","tags":["a",5]},"list":[{"n":1,"title":"t","tags":["a"]},{"n":3}],"x":"t"}"#
+    );
     assert!(codes.is_empty());
 }
 
@@ -124,9 +130,16 @@ fn copies_of_copies_end() {
 #[test]
 fn extends_chooses_among_documents() {
     let sources = Sources::default();
-    let add = |name: &str, text: &str| sources.add(Path::new(name), text.to_owned()).expect("valid");
+    let add = |name: &str, text: &str| {
+        sources
+            .add(Path::new(name), text.to_owned())
+            .expect("valid")
+    };
     let documents = [add("api/a.yaml", "x: 1"), add("api/b.yaml", "x: 1")];
-    let overlay = add("fixes/b.yaml", "overlay: 1.1.0\nextends: ../api/b.yaml\nactions: [{target: $.x, update: 2}]");
+    let overlay = add(
+        "fixes/b.yaml",
+        "overlay: 1.1.0\nextends: ../api/b.yaml\nactions: [{target: $.x, update: 2}]",
+    );
     apply(&sources, &documents, &[overlay], &mut Sink::default());
     let results = documents.map(|file| sources.file(file).tree.to_json());
     assert_eq!(results, [r#"{"x":1}"#, r#"{"x":2}"#]);

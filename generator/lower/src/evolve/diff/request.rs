@@ -386,6 +386,7 @@ fn is_transport(field: &[&str], difference: &Difference) -> bool {
             "media_type",
             "paging",
             "parts",
+            "scim",
             "signing",
             "told",
             "unwraps",

@@ -2,7 +2,7 @@
 //!
 //! | Question | Modules |
 //! | --- | --- |
-//! | How is an update sent? | `update`, `stated_update`, `partial_update`, `rename`, `version_field` |
+//! | How is an update sent? | `update`, `stated_update`, `partial_update`, `rename`, `version_field`, `renamed_version` |
 //! | Which arguments stay out of it? | `create_options` |
 //! | Which requests follow a write? | `then`, `members`, `subpaths`, `switches`, `stated_parameters` |
 //! | When is the object ready? | `wait`, `status`, `lost_status`, `polling`, `task_waits` |
@@ -20,6 +20,7 @@ mod members;
 pub mod partial_update;
 pub mod polling;
 mod rename;
+mod renamed_version;
 pub mod soft_delete;
 mod stated_parameters;
 mod stated_update;
@@ -66,7 +67,7 @@ pub fn decide(
     );
     update::send_changes_below(subject.proposal, &mut resource.operations);
     update::limit_properties(&bodies.shapes, resource);
-    version_field::settle(subject.entry, &bodies.shapes, resource, sink);
+    version_field::settle(subject, (crud.update, &bodies.shapes), resource, sink);
     update::send_required(
         &bodies.shapes,
         &mut resource.operations,

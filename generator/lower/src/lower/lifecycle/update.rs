@@ -10,7 +10,8 @@ use crate::lower::operation::parameter_names::Names;
 use crate::lower::reference::lookup::unmatched;
 use crate::mapping::OperationMapping;
 use crate::model::{self, AttributeMap, Body, Fact, Mask, Operations, Presence, Sent, Style};
-use crate::openapi::{Api, Location, Operation, Schema, Shape};
+use crate::naming::fold;
+use crate::openapi::{Api, Location, Operation, Property, Schema, Shape};
 
 /// Sets the update's body format, field mask and parameters.
 pub fn settle(
@@ -26,14 +27,18 @@ pub fn settle(
         && call.media_type != "application/json-patch+json"
     {
         call.body = Body::JsonPatch;
-        call.wraps.clone_from(wrap);
+        if let Some(operations) = infer::scim_operations(parameters.api, update) {
+            (call.wraps, call.scim) = (operations, true);
+        } else {
+            call.wraps.clone_from(wrap);
+        }
     }
     prefer_merge_patch(update, call);
     call.mask = mask(parameters, update, entry, call, sink);
     let parameter = match &call.mask {
         Some(Mask::Joined(name) | Mask::Repeated(name)) => Some(name.clone()),
-        Some(Mask::Body(name)) => {
-            attributes.retain(|_, attribute| attribute.wire != *name);
+        Some(mask @ Mask::Body(_)) => {
+            attributes.retain(|_, attribute| !mask.is_in_property(&attribute.wire));
             None
         }
         None => None,
@@ -285,13 +290,19 @@ pub(super) fn mask(
         .as_ref()
         .map(|body| body.properties())
         .unwrap_or_default();
-    let texts = properties.iter().filter(|property| {
-        let schema = api.schema(&property.schema);
-        is_mask(&property.name) && schema.shape == Shape::String
-    });
-    let found = texts
-        .map(|property| Mask::Body(property.name.clone()))
-        .next();
+    // The object may have a `fieldMask` of its own.
+    let response = update.success().map(|schema| infer::flat(api, schema));
+    let is_returned = |name: &str| {
+        response
+            .as_ref()
+            .is_some_and(|object| object.property(name).is_some())
+    };
+    let is_of_object =
+        |name: &str| mapped_name.is_none() && fold(name) == "fieldmask" && is_returned(name);
+    let found = properties
+        .iter()
+        .filter(|property| is_mask(&property.name) && !is_of_object(&property.name))
+        .find_map(|property| body_mask(api, property));
     if let (None, Some(entry), Some(name)) = (&found, entry, mapped_name) {
         let in_query = update
             .parameters
@@ -311,4 +322,17 @@ pub(super) fn mask(
         );
     }
     found
+}
+
+/// A `FieldMask` is one string in JSON (AIP-161), but some gateways keep its list of `paths`.
+fn body_mask(api: &Api, property: &Property) -> Option<Mask> {
+    let schema = api.schema(&property.schema);
+    let pointer = json_pointer::of(&[&property.name]);
+    let place = match schema.shape {
+        Shape::String => property.name.clone(),
+        Shape::Array(_) => format!("{pointer}/*"),
+        _ if schema.property("paths").is_some() => format!("{pointer}/paths/*"),
+        _ => return None,
+    };
+    Some(Mask::Body(place))
 }

@@ -10,7 +10,8 @@ use std::collections::BTreeMap;
 pub fn has_only_brackets(api: &Api, media: &MediaType) -> bool {
     let is_url_encoded = media.is_form() && !media.is_multipart();
     let has_other_style = |field: &Property| {
-        is_nested(&api.schema(&field.schema)) && field_style(api, media, field) != Some(FieldStyle::Brackets)
+        is_nested(&api.schema(&field.schema))
+            && field_style(api, media, field) != Some(FieldStyle::Brackets)
     };
     media.brackets && is_url_encoded && !fields(api, media).iter().any(has_other_style)
 }
@@ -44,7 +45,9 @@ fn part(api: &Api, media: &MediaType, field: &Property) -> Option<Part> {
     }
     match (field_style(api, media, field), &schema.shape) {
         (Some(FieldStyle::Brackets), _) => Some(Part::Brackets),
-        (Some(FieldStyle::Joined(separator)), _) if is_nested(&schema) => Some(Part::Joined(separator.to_owned())),
+        (Some(FieldStyle::Joined(separator)), _) if is_nested(&schema) => {
+            Some(Part::Joined(separator.to_owned()))
+        }
         (Some(FieldStyle::Exploded), Shape::Object(_) | Shape::Union(_)) => Some(Part::Exploded),
         (Some(_), _) => None,
         (None, _) => {
@@ -66,7 +69,10 @@ fn types_each_element(api: &Api) -> bool {
 }
 
 fn is_nested(schema: &Schema) -> bool {
-    matches!(schema.shape, Shape::Array(_) | Shape::Object(_) | Shape::Union(_))
+    matches!(
+        schema.shape,
+        Shape::Array(_) | Shape::Object(_) | Shape::Union(_)
+    )
 }
 
 fn is_list_of_objects(api: &Api, schema: &Schema) -> bool {

@@ -66,7 +66,9 @@ pub fn lower(
         media_type: sent.map(|media| media.name.clone()).unwrap_or_default(),
         scim: false,
         brackets: sent.is_some_and(|media| forms::has_only_brackets(api, media)),
-        parts: sent.map(|media| forms::parts(api, media)).unwrap_or_default(),
+        parts: sent
+            .map(|media| forms::parts(api, media))
+            .unwrap_or_default(),
         content: sent.and_then(whole),
         answers: None,
         paging: None,

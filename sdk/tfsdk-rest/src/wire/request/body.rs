@@ -6,7 +6,9 @@ use super::fillers::Fillers;
 use super::json_patch::commands;
 use super::rewrite;
 use super::view::{View, kind};
-use super::{Content, Others, Source, echo, encode, form, mask, multipart, stated, version, whole};
+use super::{
+    Content, Others, Source, echo, encode, form, mask, multipart, scim, stated, version, whole,
+};
 use crate::declaration::{Body, Operation};
 use crate::failure::Failure;
 use crate::value::{member, pointer};
@@ -126,7 +128,11 @@ pub(super) fn build(
     for property in &decision.beside {
         property.add_to(&mut body, "", false);
     }
-    encoded(operation, rewrite::body(operation, others, fillers, body)?).map(Some)
+    let mut body = rewrite::body(operation, others, fillers, body)?;
+    if operation.scim {
+        scim::convert(&mut body, operation.wraps, &decision)?;
+    }
+    encoded(operation, body).map(Some)
 }
 
 /// The bytes of `body` in the encoding of `operation`, and their media type.

@@ -52,7 +52,11 @@ pub(super) fn fields(json: &Json, parts: &[(&str, Part)]) -> Vec<(String, Json)>
             Some(Part::Brackets) => {
                 let mut pairs = Vec::new();
                 add(name.clone(), value, true, &mut pairs);
-                fields.extend(pairs.into_iter().map(|(name, text)| (name, Json::String(text))));
+                fields.extend(
+                    pairs
+                        .into_iter()
+                        .map(|(name, text)| (name, Json::String(text))),
+                );
             }
             _ => fields.push((name.clone(), value.clone())),
         }
@@ -131,8 +135,14 @@ mod tests {
     fn each_field_has_its_own_style() {
         for (part, expected) in [
             (Part::Exploded, "city=Graz&floor=2&tags=a&tags=b"),
-            (Part::Brackets, "site%5Bcity%5D=Graz&site%5Bfloor%5D=2&tags=a&tags=b"),
-            (Part::Joined(","), "site=city%2CGraz%2Cfloor%2C2&tags=a&tags=b"),
+            (
+                Part::Brackets,
+                "site%5Bcity%5D=Graz&site%5Bfloor%5D=2&tags=a&tags=b",
+            ),
+            (
+                Part::Joined(","),
+                "site=city%2CGraz%2Cfloor%2C2&tags=a&tags=b",
+            ),
         ] {
             let mut form = json(r#"{"site": {"city": "Graz", "floor": 2}, "tags": ["a", "b"]}"#);
             let parts = [("site", part), ("tags", Part::Typed("text/plain"))];

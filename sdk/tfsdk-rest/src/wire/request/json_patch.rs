@@ -217,7 +217,7 @@ fn index_of(path: &str) -> Option<usize> {
     path.rsplit('/').next()?.parse().ok()
 }
 
-fn command(name: &str, path: String, value: Option<Json>) -> Json {
+pub(super) fn command(name: &str, path: String, value: Option<Json>) -> Json {
     let mut command = vec![
         ("op", Json::String(name.to_owned())),
         ("path", Json::String(path)),

@@ -19,9 +19,17 @@ pub(super) fn query(operation: &Operation, decision: Option<&Decision>) -> Pairs
 
 /// Puts the mask into a body that has one.
 pub(super) fn put(body: &mut Json, operation: &Operation, decision: &Decision) {
-    if let Some(Mask::Body(property)) = operation.mask {
-        body.insert(&pointer::of(property), names(decision).join(",").as_str());
-    }
+    let Some(Mask::Body(place)) = operation.mask else {
+        return;
+    };
+    let names = names(decision);
+    match place.strip_suffix("/*") {
+        Some(list) => body.insert(
+            list,
+            Json::Array(names.into_iter().map(Json::String).collect()),
+        ),
+        None => body.insert(&pointer::of(place), names.join(",").as_str()),
+    };
 }
 
 /// The dotted paths of the changed properties, such as `name` and `owner.email`.

@@ -9,7 +9,7 @@
 //! | --- | --- |
 //! | What does the request say? | `decision`, `view`; `removed` for removed values; `exclusive` for conflicting properties |
 //! | What is in the URL and the headers? | `path`, `arguments`, `styled`, `scopes`; `key` for idempotency keys; `mask` for update masks; `filters` for empty lists |
-//! | How is the body built? | `body` chooses among `encode`, `json_patch`, `echo` and `stated`; `element` and `part` resolve the placeholders of a template; `rewrite` runs hooks, for which a partial body gets `fillers` |
+//! | How is the body built? | `body` chooses among `encode`, `json_patch`, `echo` and `stated`; `scim` converts a JSON Patch; `element` and `part` resolve the placeholders of a template; `rewrite` runs hooks, for which a partial body gets `fillers` |
 //! | What if the body is not JSON? | `form`, `multipart` with `upload`, `whole`; `added_field` for a credential |
 //! | What goes back as it was read? | `kept`; `version` for optimistic locking; `order` for the elements of a shared set |
 //! | Which secrets does it have, or must it not have? | `sent_secrets`, `masked_secrets`, `mask_filter` |
@@ -41,6 +41,7 @@ pub(crate) mod path;
 mod payload;
 mod removed;
 pub(crate) mod rewrite;
+mod scim;
 mod scopes;
 mod sent_secrets;
 mod stated;

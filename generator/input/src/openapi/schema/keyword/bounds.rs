@@ -28,7 +28,12 @@ fn plain(number: &str) -> Option<String> {
         return value.is_finite().then(|| value.to_string());
     }
     if number.contains('.') {
-        return Some(number.trim_end_matches('0').trim_end_matches('.').to_owned());
+        return Some(
+            number
+                .trim_end_matches('0')
+                .trim_end_matches('.')
+                .to_owned(),
+        );
     }
     Some(number.to_owned())
 }

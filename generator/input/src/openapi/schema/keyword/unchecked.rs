@@ -6,7 +6,13 @@ use crate::openapi::Api;
 use crate::source::{Position, Tree};
 use std::collections::{BTreeMap, BTreeSet};
 
-const KEYWORDS: [&str; 5] = ["contains", "dependentSchemas", "if", "not", "unevaluatedItems"];
+const KEYWORDS: [&str; 5] = [
+    "contains",
+    "dependentSchemas",
+    "if",
+    "not",
+    "unevaluatedItems",
+];
 
 /// The schemas that use each keyword.
 pub(crate) type Unchecked = BTreeMap<&'static str, BTreeSet<Position>>;

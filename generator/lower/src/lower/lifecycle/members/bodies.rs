@@ -10,7 +10,7 @@ use crate::lower::body::{envelope, template};
 use crate::lower::operation::further_reads::refuse;
 use crate::lower::operation::request;
 use crate::mapping::{MembersMapping, OperationMapping};
-use crate::model::{self, Body, Mask};
+use crate::model::{self, Body};
 use crate::naming;
 use crate::openapi::{Api, Method, Operation, Property, Schema, Shape};
 use crate::source::Position;
@@ -235,7 +235,7 @@ impl<'a> ElementCall<'a> {
             object.properties.retain(|one| {
                 !names.is_supplied(one, self.edit)
                     && stated.is_none_or(|stated| stated.get(&one.name).is_none())
-                    && self.call.mask != Some(Mask::Body(one.name.clone()))
+                    && !(self.call.mask.as_ref()).is_some_and(|mask| mask.is_in_property(&one.name))
             });
             let properties = &object.properties;
             (object.required).retain(|name| properties.iter().any(|one| one.name == *name));
