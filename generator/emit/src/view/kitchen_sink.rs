@@ -247,7 +247,6 @@ pub fn provider(text: &str) -> Provider {
             (text.to_owned(), Part::File(text.to_owned())),
             (format!("{text}2"), Part::Typed(text.to_owned())),
             (format!("{text}3"), Part::Joined(text.to_owned())),
-            (format!("{text}4"), Part::Exploded),
             (format!("{text}5"), Part::Brackets),
         ]
         .into(),

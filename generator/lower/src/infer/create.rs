@@ -10,7 +10,7 @@ use super::{Proposal, bulk, fixed_segments, key, names, parameters};
 use crate::lexicon::{nouns, scopes};
 use crate::model::{Confidence, Doubt, Fact, crosses_parents};
 use crate::naming::{self, verbs};
-use crate::openapi::{Api, Method, Operation};
+use crate::openapi::{Api, Encoding, Method, Operation};
 use std::collections::BTreeSet;
 use tfsdk_conventions::id;
 
@@ -53,6 +53,7 @@ pub fn ranked(api: &Api, item: &Group, around: Around) -> Vec<Scored> {
     if let Some(read) = read.filter(|_| search.on_item(Method::Delete).is_some()) {
         all.extend(search.bodiless_on_collection());
         all.extend(search.elsewhere(read));
+        all.extend(search.of_source_text(read));
     }
     all.retain(|one| {
         let create = &api.operations[one.index];
@@ -169,6 +170,28 @@ impl Search<'_> {
             4,
             because,
         ))
+    }
+
+    /// `POST /recipes` for `/recipes/{folder}/{id}`, if it takes source text and returns both parameters.
+    fn of_source_text(&self, read: &Operation) -> Option<Scored> {
+        let operations = super::proposable(self.api);
+        let is_create = |post: usize| !only_updates(&operations[post]);
+        if !key(&read.path).ends_with("/{}/{}") || self.around.post.is_some_and(is_create) {
+            return None;
+        }
+        let above = read.path.rsplitn(3, '/').nth(2)?;
+        let start = operations.partition_point(|operation| operation.path.as_str() < above);
+        let mut at_path = operations[start..]
+            .iter()
+            .take_while(|operation| operation.path == above);
+        let index = start + at_path.position(|operation| operation.method == Method::Post)?;
+        let create = &operations[index];
+        let returned = returned(self.api, create, &read.path);
+        let mut keys = parameters(&read.path).into_iter().rev().take(2);
+        let fits = create.body()?.whole == Some(Encoding::Text)
+            && keys.all(|name| returned.contains(&name));
+        let because = "a POST of source text that returns the parameters of the item";
+        fits.then(|| Scored::new(index, Fact::CreateElsewhere.rule(), 11, because))
     }
 
     /// Creates at other paths with the same noun.

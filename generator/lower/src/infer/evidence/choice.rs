@@ -191,7 +191,13 @@ impl Assembly<'_> {
             .filter(is_unknown)
         {
             Some(id) => Err(unknown(id)),
-            None => address.map_err(unknown),
+            None => address.map_err(|key| match producer.returned.own.get(&key) {
+                Some(_) if !producer.takes(&key) => Miss::Untaken {
+                    key,
+                    operation: item.index,
+                },
+                _ => unknown(key),
+            }),
         }
     }
 

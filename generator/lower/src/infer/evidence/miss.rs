@@ -10,6 +10,8 @@ use std::collections::BTreeMap;
 pub enum Miss {
     /// Another operation needs a value that the create does not yield.
     Unknown { operation: usize, key: String },
+    /// Another operation needs a parent that the create only returns.
+    Untaken { operation: usize, key: String },
     /// This read takes no key.
     Unaddressed(usize),
     /// There is this delete, but no read.
@@ -22,7 +24,7 @@ impl Miss {
     /// How far the create is from being a resource; 0 is closest.
     pub fn distance(&self) -> u8 {
         match self {
-            Self::Unknown { .. } => 0,
+            Self::Unknown { .. } | Self::Untaken { .. } => 0,
             Self::Unaddressed(_) => 1,
             Self::Unread(_) => 2,
             Self::Alone => 3,
@@ -36,6 +38,12 @@ impl Miss {
             Self::Unknown { operation, key } => {
                 format!(
                     "it neither takes nor returns the `{key}` that `{}` needs",
+                    call(operation)
+                )
+            }
+            Self::Untaken { operation, key } => {
+                format!(
+                    "it returns the `{key}` that `{}` needs, but does not take it",
                     call(operation)
                 )
             }

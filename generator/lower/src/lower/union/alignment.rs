@@ -6,6 +6,7 @@ use super::variant::{Variant, with, without};
 use crate::infer::keywords::choice;
 use crate::lower::field::per_body::Shapes;
 use crate::openapi::{Api, Property, Schema, Shape};
+use crate::source::Position;
 use std::rc::Rc;
 
 /// A property, its elements, and theirs.
@@ -88,9 +89,22 @@ pub fn typed(api: &Api, merged: &Property, first: &Schema) -> Property {
     let has_lost_type = joined.any(|position| api.schema(&position).shape == Shape::Any);
     match first.property(&merged.name) {
         Some(own) if has_lost_type => Property {
-            schema: own.schema.clone(),
+            schema: borrowed(api, own, merged),
             ..merged.clone()
         },
         _ => merged.clone(),
     }
+}
+
+/// The schema of `own` for `merged`. A value that every variant requires, and none calls nullable, does not become so.
+fn borrowed(api: &Api, own: &Property, merged: &Property) -> Position {
+    let schema = api.schema(&own.schema);
+    if !schema.nullable || !merged.required || api.schema(&merged.schema).nullable {
+        return own.schema.clone();
+    }
+    let not_null = Schema {
+        nullable: false,
+        ..Schema::clone(&schema)
+    };
+    api.derive(&own.schema, "not null", not_null)
 }

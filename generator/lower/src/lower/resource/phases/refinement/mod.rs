@@ -8,6 +8,7 @@ mod delete_arguments;
 mod namesakes;
 mod open_keys;
 mod shown_once;
+mod source_parents;
 mod upsert_keys;
 mod whole_set;
 
@@ -42,6 +43,7 @@ pub fn apply(
     added_element::recognise(subject, resource);
     id_source::decide(subject, crud, shapes, (identity, settings), resource, sink);
     assigned_id::withhold(subject, crud, shapes, settings, resource);
+    source_parents::settle(subject, shapes, resource);
     update::keep_create_only(&resource.operations, &mut resource.attributes);
     namesakes::separate(subject, shapes, resource);
     open_keys::show(subject, resource);
