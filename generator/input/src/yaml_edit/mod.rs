@@ -6,10 +6,12 @@
 //! | Which does a file need that someone else has changed meanwhile? | `rebase` |
 //! | Where is each value in the text? | `layout` |
 //! | How is one edit made, in the style that surrounds it? | `text`, `anchors`, `removal` |
+//! | Which comment of the live test does an edit outdate? | `evidence` |
 //! | How is a value written? | `flow`, `block` |
 
 mod anchors;
 mod block;
+mod evidence;
 mod flow;
 mod layout;
 mod merge;
@@ -142,7 +144,11 @@ pub fn parse(file: &str) -> Option<Json> {
 pub fn apply(file: &str, edits: &[Edit]) -> Option<String> {
     checked(file, |text, expected| {
         edits.iter().try_for_each(|edit| {
-            edit.set_in(expected)?;
+            let before = expected.clone();
+            let old = edit.set_in(expected)?;
+            if old != Tree::Null && old != edit.value {
+                evidence::delete(text, &edit.keys, &old, &before);
+            }
             text::set(text, edit, expected)
         })
     })
@@ -154,6 +160,7 @@ pub fn remove(file: &str, keys: &[String]) -> Option<String> {
     checked(file, |text, expected| {
         let root = crate::source::Pointer::root();
         let pointer = keys.iter().fold(root, |outer, key| outer.child(key));
+        evidence::delete(text, keys, expected.at(&pointer)?, expected);
         expected.remove(&pointer).then_some(())?;
         removal::remove(text, keys)
     })

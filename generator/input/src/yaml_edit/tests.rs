@@ -52,6 +52,29 @@ fn a_line_is_merged_in_the_style_that_surrounds_it() {
 }
 
 #[test]
+fn the_evidence_for_a_value_goes_with_it() {
+    let line = "heat: {default: 1200}";
+    for (before, after) in [
+        (
+            "heat:\n  default: 900  # live: it is 900\n  clear: omit  # live: kept\n",
+            "heat:\n  default: 1200\n  clear: omit  # live: kept\n",
+        ),
+        ("heat: {default: 900}  # live: seen\n", "heat: {default: 1200}\n"),
+        ("# live: seen\nheat: {default: 900}\n", "heat: {default: 1200}\n"),
+        (
+            "# live: it is 900\n# live: kept\nheat: {default: 900, clear: omit}\n",
+            "# live: kept\nheat: {default: 1200, clear: omit}\n",
+        ),
+        (
+            "heat: {clear: omit}  # live: kept\n",
+            "heat: {clear: omit, default: 1200}  # live: kept\n",
+        ),
+    ] {
+        assert_eq!(merged(before, line).as_deref(), Some(after), "{before}");
+    }
+}
+
+#[test]
 fn a_line_changes_only_its_own_type_and_keeps_what_that_inherits() {
     for (before, line, after) in [
         (

@@ -22,10 +22,7 @@ pub fn baseline(path: &Path) -> Option<Provider> {
     streamed(path, &mut |owner, field, depth| {
         if depth == 1 {
             in_resources = field == "resources";
-            return matches!(
-                field,
-                "description" | "references" | "candidates" | "skipped"
-            );
+            return matches!(field, "description" | "references");
         }
         match field.as_bytes() {
             b"reasons" if has_conversions => false,

@@ -57,5 +57,6 @@ impl Doubt {
 pub struct Candidate {
     /// The path by which the mapping confirms it.
     pub at: String,
+    #[serde(default)]
     pub doubts: Vec<Doubt>,
 }

@@ -6,13 +6,15 @@ use super::required_providers::Entry;
 use super::{Arguments, home, local_name};
 use crate::cli::arguments::Format;
 use crate::cli::runtime::LocalRuntime;
-use crate::cli::{regenerate, report};
-use crate::evolve::Change;
+use crate::cli::{overview, regenerate, report};
+use crate::evolve::{Change, Rule};
 use crate::model::Provider;
 use std::path::Path;
 
 /// Terraform and OpenTofu search this folder of the root module without configuration.
 const IN_MODULE: &str = "terraform.d/plugins";
+
+const MOST_NAMES: usize = 10;
 
 pub struct Announcement<'a> {
     pub arguments: &'a Arguments,
@@ -130,6 +132,7 @@ impl Announcement<'_> {
                 "since the previous version: {}\n",
                 regenerate::tally(self.changes)
             );
+            text += &self.new_resources();
         }
         let state = match self.installed.is_written {
             true => "is installed",
@@ -137,6 +140,20 @@ impl Announcement<'_> {
         };
         let (version, folder) = (self.installed.version, self.installed.folder.display());
         text + &format!("{} {version} {state} in {folder}\n", self.address)
+    }
+
+    /// Inference may add one that the mapping does not name, and that nobody has reviewed.
+    fn new_resources(&self) -> String {
+        let is_new = |change: &&Change| {
+            change.kind == "resource" && change.rule == Rule::Added && change.attribute.is_empty()
+        };
+        let new = self.changes.iter().filter(is_new);
+        let names: Vec<String> = new.map(|change| format!("{}_{}", self.model.name, change.name)).collect();
+        let names: Vec<&str> = names.iter().map(String::as_str).collect();
+        if names.is_empty() {
+            return String::new();
+        }
+        format!("  new: {}\n", overview::first_of(&names, MOST_NAMES))
     }
 
     fn next_steps(&self) -> String {

@@ -18,6 +18,7 @@ use crate::convergence::ignored::Ignored;
 use crate::declaration::{Attribute, Kind, OnDestroy, Operation, Presence, When};
 use crate::exchange::further_reads;
 use crate::hooks::{Expressions, Known, Owner, Transforms};
+use crate::resource::create::singleton;
 use crate::resource::members::{self, Edit};
 use crate::resource::update::decide;
 use crate::resource::write::{self, follow_ups};
@@ -91,6 +92,10 @@ impl<'a> Run<'a> {
         let (binding, attributes) = (declaration.binding, declaration.attributes.iter());
         for computed in attributes.filter(|attribute| attribute.presence == Presence::Computed) {
             put(&mut plan, computed.name, Value::unknown());
+        }
+        // The provider reads a singleton first, for the id that its create needs.
+        for name in singleton::ids_from_read(declaration) {
+            put(&mut plan, name, member(&state, name).clone());
         }
         let content = Some(Content::of_arguments(&plan));
         self.push(Purpose::Create, binding.create.as_ref(), &plan, content);
