@@ -1,8 +1,11 @@
-//! `gen coverage`: reports which operations of the document are used, ignored and unused, which pages need a review, and the open questions.
+//! `gen coverage`: reports which operations of the document are used, ignored and unused, which pages need a review,
+//! the open questions, and the flaws of the document.
 
 use super::arguments::{Format, InputArguments, formats};
+use super::overview::{Mention, Warnings, flaws};
 use super::{DONE, WRONG, findings, html_report, input, project, report, status};
-use crate::report::{Coverage, one_line};
+use crate::diagnostic::{Diagnostic, Sink};
+use crate::report::{Analysis, Coverage, one_line};
 use crate::view::PageFinding;
 use gen_review::findings::{Entry, Findings, of_provider};
 
@@ -60,6 +63,7 @@ pub fn run(Arguments { input }: &Arguments) -> u8 {
         Format::Text => {
             report::out(&coverage.text_with_pages(input.verbose, lines));
             report::out(&findings::section(&all_questions, input.verbose));
+            print_flaws(input, &analysis, &sink);
         }
         Format::Markdown => {
             report::out(&coverage.markdown_with_pages(input.verbose, lines));
@@ -78,4 +82,26 @@ pub fn run(Arguments { input }: &Arguments) -> u8 {
         },
     }
     report::enforce_strict(input, passes_strict, DONE)
+}
+
+/// `--verbose` and `--strict` have printed all diagnostics.
+fn print_flaws(input: &InputArguments, analysis: &Analysis, sink: &Sink) {
+    if input.verbose || input.strict {
+        return;
+    }
+    let Analysis {
+        api,
+        mapping,
+        model,
+        ..
+    } = analysis;
+    let ignored = flaws::ignored(api, mapping, model, sink.diagnostics());
+    let mention = |warning: &Diagnostic| {
+        if flaws::is_flaw(warning, None) && !ignored.contains(warning) {
+            Mention::Whole
+        } else {
+            Mention::None
+        }
+    };
+    Warnings::hold(sink, &api.sources, input, &mention).print_below();
 }

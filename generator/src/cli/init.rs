@@ -2,7 +2,7 @@
 //! pipeline on the draft after each part, and comments out entries that cause errors.
 
 use super::arguments::{Format, InputArguments};
-use super::overview::{self, Overview, Warnings};
+use super::overview::{self, Mention, Overview, Warnings};
 use super::progress::Progress;
 use super::{DONE, WRONG, input, project, report, whole_file};
 use crate::diagnostic::{Code, Diagnostic, Severity, Sink, harmless};
@@ -185,7 +185,7 @@ fn init(arguments: &Arguments) -> Result<u8, Problem> {
     for warning in sink.diagnostics().iter().filter(is_shown) {
         warnings.push(warning.clone());
     }
-    let mut warnings = Warnings::hold(&warnings, &analysis.api.sources, input, &|_| false);
+    let mut warnings = Warnings::hold(&warnings, &analysis.api.sources, input, &|_| Mention::Whole);
     // Another tool's configuration may name the provider.
     let named = match arguments.from {
         Some(_) => None,
@@ -412,9 +412,7 @@ fn print_result(
         questions: &questions,
         is_reviewed: false,
         settled: &overview::Settled::default(),
-        status: format!(
-            "`gen guide` shows how to correct the mapping; editors complete it from {SCHEMA_FILE}\n"
-        ),
+        status: "`gen guide` shows how to correct the mapping\n".to_owned(),
         options,
         is_verbose: input.verbose,
     };

@@ -2,7 +2,7 @@
 
 use super::arguments::InputArguments;
 use super::beside::OldProvider;
-use super::overview::Warnings;
+use super::overview::{Mention, Warnings, flaws};
 use super::progress::Progress;
 use super::project;
 use super::report;
@@ -143,7 +143,7 @@ fn run(
     let old = old_provider(input, &sources, &mut inputs).ok()?;
     let (types, mut sink) = (old.as_ref().map(OldProvider::types), Sink::default());
     let progress = Progress::start("inferring resources");
-    let mut findings = Vec::new();
+    let (mut findings, mut ignored) = (Vec::new(), Vec::new());
     let (sources, mut model) = gen_lower::understand_reviewed(
         sources,
         &inputs,
@@ -154,6 +154,7 @@ fn run(
             if input.strict {
                 findings = gen_review::findings::warnings(api, mapping, model, warned);
             }
+            ignored = flaws::ignored(api, mapping, model, warned.diagnostics());
             review(api, mapping, (model, warned));
         },
     );
@@ -178,10 +179,24 @@ fn run(
         report::diagnostics(&sink, &sources, input);
         return None;
     };
+    // `gen init` or the run that wrote the lock has printed the document's flaws, and `gen coverage` repeats them.
+    let are_flaws_known = match lock.previous() {
+        Some(locked) => Warnings::has_same_parts(locked, &model),
+        None => project::is_initialised(input),
+    };
+    let mention = |warning: &Diagnostic| {
+        let is_known = are_flaws_known && flaws::is_flaw(warning, inputs.mapping);
+        let is_seen = |locked: &Provider| Warnings::is_seen(warning, locked, &model);
+        if is_known || ignored.contains(warning) {
+            Mention::None
+        } else if lock.previous().is_some_and(is_seen) {
+            Mention::OneLine
+        } else {
+            Mention::Whole
+        }
+    };
     Some(Understood {
-        warnings: Warnings::hold(&sink, &sources, input, &|warning| {
-            (lock.previous()).is_some_and(|locked| Warnings::is_seen(warning, locked, &model))
-        }),
+        warnings: Warnings::hold(&sink, &sources, input, &mention),
         named: named(&model, &inputs, &sources),
         complete: report::is_complete(&sink, &model),
         model,

@@ -279,7 +279,7 @@ fn an_entry_with_the_create_of_a_drafted_one_replaces_it_only_if_both_cannot_sta
         "version: 7\nresources:\n  field: /leased/fields\n",
     );
     let printed = set(&project, &[line], 0).out;
-    assert_has(&printed, &["resources.field: nothing (was /leased/fields)"]);
+    assert_has(&printed, &["removed `field`, which was /leased/fields"]);
 }
 
 #[test]

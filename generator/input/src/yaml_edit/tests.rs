@@ -59,8 +59,14 @@ fn the_evidence_for_a_value_goes_with_it() {
             "heat:\n  default: 900  # live: it is 900\n  clear: omit  # live: kept\n",
             "heat:\n  default: 1200\n  clear: omit  # live: kept\n",
         ),
-        ("heat: {default: 900}  # live: seen\n", "heat: {default: 1200}\n"),
-        ("# live: seen\nheat: {default: 900}\n", "heat: {default: 1200}\n"),
+        (
+            "heat: {default: 900}  # live: seen\n",
+            "heat: {default: 1200}\n",
+        ),
+        (
+            "# live: seen\nheat: {default: 900}\n",
+            "heat: {default: 1200}\n",
+        ),
         (
             "# live: it is 900\n# live: kept\nheat: {default: 900, clear: omit}\n",
             "# live: kept\nheat: {default: 1200, clear: omit}\n",

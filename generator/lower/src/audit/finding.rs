@@ -108,6 +108,8 @@ pub struct Finding {
     /// Whether only structure suggests the fault.
     pub is_suspected: bool,
     pub outcomes: Option<Outcomes>,
+    /// Why the provider may not find a new object, if that is the fault.
+    pub why_orphaned: Option<String>,
 }
 
 /// What follows from each answer, where both are plausible.
@@ -128,6 +130,7 @@ impl Finding {
             is_certain: false,
             is_suspected: false,
             outcomes: None,
+            why_orphaned: None,
         }
     }
 

@@ -81,6 +81,14 @@ impl Question {
 
     pub fn of_finding(model: &Provider, type_name: &str, finding: Finding) -> Self {
         let (id, topic) = (finding.id(), Topic::Fault(finding.kind));
+        let name = model.entry_of(type_name);
+        let message = match &finding.why_orphaned {
+            Some(cause) if finding.repairs.is_empty() => format!(
+                "`{name}` is probably no resource: the provider cannot find it after a create. {cause}. To drop it: `ignore: [{name}]`"
+            ),
+            Some(cause) => format!("a new `{name}` may be orphaned: {cause}"),
+            None => finding.message,
+        };
         Self {
             weight: weight(finding.kind),
             is_finding: true,
@@ -88,7 +96,7 @@ impl Question {
             outcomes: finding.outcomes,
             position: Some(finding.position),
             attempts: finding.repairs,
-            ..Self::new(model, type_name, id, topic, finding.message)
+            ..Self::new(model, type_name, id, topic, message)
         }
     }
 

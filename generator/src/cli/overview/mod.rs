@@ -1,20 +1,22 @@
 //! What `gen provider` and `gen init` print: the provider's `types`, the operations that stay `unused`, the `decisions`
-//! that are open. The `warnings` follow, and the last line has one next command.
+//! that are open. The `warnings` follow, among them the document's `flaws`,
+//! and the last line has one next command.
 
 mod decisions;
+pub mod flaws;
 mod types;
 mod unused;
 mod warnings;
 
 pub use decisions::Settled;
 pub use unused::Unused;
-pub use warnings::Warnings;
+pub use warnings::{Mention, Warnings};
 
 use super::arguments::InputArguments;
 use super::input::Named;
 use super::report;
 use crate::diagnostic::harmless;
-use crate::model::Provider;
+use crate::model::{Authentication, Provider};
 use crate::report::one_line;
 use gen_review::findings::Entry;
 
@@ -62,11 +64,10 @@ impl Overview<'_> {
             rows.push(("Name", format!("after {origin}; `--name` gives another")));
         }
         rows.push(("Endpoint", endpoint(self.model)));
-        if self.model.extensions.fallback_credentials && !self.model.authentication.is_empty() {
-            let text = format!(
-                "none documented; optionally {}, or `headers`",
-                credentials(self.model)
-            );
+        if self.model.extensions.fallback_credentials
+            && let [Authentication::Bearer { environment, .. }] = &self.model.authentication[..]
+        {
+            let text = format!("the document names none; {environment} is sent as a bearer token");
             rows.push(("Credentials", text));
         } else if !self.model.authentication.is_empty() {
             rows.push(("Credentials", credentials(self.model)));

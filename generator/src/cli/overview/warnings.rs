@@ -1,5 +1,5 @@
-//! Holds the warnings of a run until its result is printed, and prints those that repeat as one, and shortens those that an
-//! earlier run has printed.
+//! Holds the warnings of a run until its result is printed, and prints those that repeat as one, and shortens or omits
+//! those that an earlier run has printed.
 
 use crate::cli::arguments::{Format, InputArguments};
 use crate::cli::report;
@@ -14,6 +14,14 @@ const REPEATED: usize = 3;
 /// How many of their subjects that one names.
 const MOST_SUBJECTS: usize = 5;
 
+/// How a warning is printed without `--verbose`.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum Mention {
+    Whole,
+    OneLine,
+    None,
+}
+
 /// The text for standard error.
 #[derive(Default)]
 pub struct Warnings(String);
@@ -24,7 +32,7 @@ impl Warnings {
         sink: &Sink,
         sources: &Sources,
         input: &InputArguments,
-        is_seen: &dyn Fn(&Diagnostic) -> bool,
+        mention: &dyn Fn(&Diagnostic) -> Mention,
     ) -> Self {
         if input.format == Format::Json || input.strict {
             report::diagnostics(sink, sources, input);
@@ -33,7 +41,14 @@ impl Warnings {
         if input.verbose {
             return Self(report::screenful(sink.diagnostics(), sources, input));
         }
-        let (seen, new): (Vec<_>, Vec<_>) = sink.diagnostics().iter().cloned().partition(is_seen);
+        let (mut seen, mut new) = (Vec::new(), Vec::new());
+        for warning in sink.diagnostics() {
+            match mention(warning) {
+                Mention::Whole => new.push(warning.clone()),
+                Mention::OneLine => seen.push(warning.clone()),
+                Mention::None => {}
+            }
+        }
         Self(shortened(&seen) + &report::screenful(&grouped(&new), sources, input))
     }
 
@@ -70,6 +85,14 @@ impl Warnings {
                 true => has_same_types(),
                 false => warning.subjects.iter().all(is_known),
             }
+    }
+
+    /// Whether the document has no other flaws than when `locked` was written, as far as the models show.
+    pub fn has_same_parts(locked: &Provider, model: &Provider) -> bool {
+        let mut pairs = locked.resources.values().zip(model.resources.values());
+        locked.skipped == model.skipped
+            && locked.resources.keys().eq(model.resources.keys())
+            && pairs.all(|(old, new)| old.attributes.keys().eq(new.attributes.keys()))
     }
 
     /// Prints them, unless that has been done.

@@ -106,6 +106,11 @@ impl Project {
     }
 }
 
+/// Whether the inputs are those that `gen init` has noted in the project's manifest.
+pub fn is_initialised(input: &InputArguments) -> bool {
+    input.project.is_some() && root(input).join(manifest::FILE).is_file()
+}
+
 /// Adds the project's inputs to a command line that names no document, and reports them. Fails with an exit code.
 pub fn complete(input: &mut InputArguments) -> Result<(), u8> {
     complete_for_writing(input)?;

@@ -324,16 +324,16 @@ impl Change {
         json!({"file": file.name(), "keys": self.keys, "before": before, "now": now})
     }
 
-    /// `resources.pet.update.body: echo (was full)`
+    /// `resources.pet.update.body: full -> echo`
     fn describe(&self) -> String {
         let now = flow(&self.now);
         match (&self.keys[..], &self.before) {
             ([list @ .., last], _) if last == ITEM => format!("{}: + {now}", list.join(".")),
             (keys, Tree::Null) => format!("{}: {now}", keys.join(".")),
-            (keys, before) if self.now == Tree::Null => {
-                format!("{}: nothing (was {})", keys.join("."), flow(before))
+            ([section, name], before) if section == RESOURCES && self.now == Tree::Null => {
+                format!("removed `{name}`, which was {}", flow(before))
             }
-            (keys, before) => format!("{}: {now} (was {})", keys.join("."), flow(before)),
+            (keys, before) => format!("{}: {} -> {now}", keys.join("."), flow(before)),
         }
     }
 }

@@ -14,7 +14,7 @@ use crate::model::Provider;
 use crate::report::one_line;
 use serde::Serialize;
 use serde_json::Value as Json;
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 /// The most resources whose requests are built. A rule may change hundreds alike.
 const MOST_RESOURCES: usize = 5;
@@ -22,6 +22,12 @@ const MOST_RESOURCES: usize = 5;
 const LONGEST_BODY: usize = 80;
 /// The most characters of a request that are printed without `--verbose`.
 const LONGEST_LINE: usize = 160;
+/// How many characters a shortened request keeps before its first difference from the other.
+const CONTEXT: usize = 40;
+/// A body whose properties are all in the other one too.
+const ONLY_COMMON: &str = "{…}";
+/// The start of the strings in the sample of an update.
+const UPDATED: &str = "NEW_";
 
 #[derive(Serialize)]
 pub struct Changed {
@@ -59,7 +65,6 @@ pub fn between(before: &Provider, after: &Provider) -> Vec<Changed> {
 
 /// Pairs each new request with an old one of the same step.
 fn compare(mut old: Vec<&Step>, mut new: Vec<&Step>) -> Vec<ChangedStep> {
-    let sent = |step: &Step| (step.step.clone(), head(step, |_| true), step.body.clone());
     let known = BTreeSet::from_iter(old.iter().copied().map(sent));
     let kept = BTreeSet::from_iter(new.iter().copied().map(sent));
     old.retain(|step| !kept.contains(&sent(step)));
@@ -82,6 +87,22 @@ fn compare(mut old: Vec<&Step>, mut new: Vec<&Step>) -> Vec<ChangedStep> {
         common: None,
     }));
     changed
+}
+
+/// What a server can distinguish, which the order of headers and of properties is not.
+fn sent(step: &Step) -> (String, String, BTreeSet<(String, String)>, Option<String>) {
+    let body = step.body.as_ref().map(|body| {
+        let json = serde_json::from_str::<Json>(body).ok();
+        json.map_or_else(
+            || body.clone(),
+            |mut json| {
+                json.sort_all_objects();
+                json.to_string()
+            },
+        )
+    });
+    let headers = step.headers.iter().cloned().collect();
+    (step.step.clone(), head(step, |_| false), headers, body)
 }
 
 /// `PUT /pots/ID`, if both requests send a body there.
@@ -152,32 +173,84 @@ fn without_common(own: &Json, other: &Json) -> String {
 impl Changed {
     pub fn text(&self, is_verbose: bool) -> String {
         let mut text = format!("requests of {}, for a sample\n", self.resource);
-        let shown = |request: &str| match request.char_indices().nth(LONGEST_LINE) {
-            Some((end, _)) if !is_verbose => one_line(&request[..end]) + "…",
-            _ => one_line(request),
-        };
-        let mut previous = None;
-        for ChangedStep {
-            step,
-            before,
-            after,
-            common,
-        } in &self.steps
-        {
-            let title = match common {
-                Some(call) => format!("{step}: {}", one_line(call)),
-                None => step.clone(),
+        let (mut previous_title, mut printed) = (None, BTreeMap::new());
+        for step in &self.steps {
+            let lines = step.lines(is_verbose);
+            // An update mostly differs as the create does.
+            let first = *printed
+                .entry(lines.replace(UPDATED, ""))
+                .or_insert(&step.step);
+            let is_repeated = *first != step.step && !is_verbose;
+            let title = match &step.common {
+                _ if is_repeated => format!("{}: like {first}", step.step),
+                Some(call) => format!("{}: {}", step.step, one_line(call)),
+                None => step.step.clone(),
             };
-            if previous.as_ref() != Some(&title) {
+            if previous_title.as_ref() != Some(&title) {
                 text += &format!("  {title}\n");
             }
-            previous = Some(title);
-            let said = common.as_ref().map_or(0, |call| call.len() + 1);
-            for (sign, request) in [('-', before), ('+', after)] {
-                let rest = request.iter().map(|one| shown(&one[said..]));
-                text.extend(rest.map(|rest| format!("    {sign} {rest}\n")));
+            previous_title = Some(title);
+            if !is_repeated {
+                text += &lines;
             }
         }
         text
+    }
+}
+
+impl ChangedStep {
+    /// The two requests without their common call. One that has nothing of its own is left out.
+    fn lines(&self, is_verbose: bool) -> String {
+        let said = self.common.as_ref().map_or(0, |call| call.len() + 1);
+        let [before, after] = [&self.before, &self.after]
+            .map(|request| request.as_ref().map_or("", |request| &request[said..]));
+        let mut text = String::new();
+        for (sign, own, other) in [('-', before, after), ('+', after, before)] {
+            if own.is_empty() || own == ONLY_COMMON {
+                continue;
+            }
+            let shown = if is_verbose {
+                own.to_owned()
+            } else {
+                excerpt(own, other)
+            };
+            text += &format!("    {sign} {}\n", one_line(&shown));
+        }
+        text
+    }
+}
+
+/// At most [`LONGEST_LINE`] characters of `own`, which include its first difference from `other`.
+fn excerpt(own: &str, other: &str) -> String {
+    let common = own
+        .chars()
+        .zip(other.chars())
+        .take_while(|(own, other)| own == other)
+        .count();
+    let is_cut = own.chars().count() > LONGEST_LINE;
+    let start = if is_cut && common + CONTEXT > LONGEST_LINE {
+        common - CONTEXT
+    } else {
+        0
+    };
+    let mut rest = own.chars().skip(start);
+    let shown: String = rest.by_ref().take(LONGEST_LINE).collect();
+    let opening = if start > 0 { "…" } else { "" };
+    let ending = if rest.next().is_some() { "…" } else { "" };
+    format!("{opening}{shown}{ending}")
+}
+
+#[cfg(test)]
+mod tests {
+    use super::{LONGEST_LINE, excerpt};
+    use proptest::prelude::*;
+
+    proptest! {
+        #[test]
+        fn two_different_requests_never_read_the_same(common in "[a-zé]{0,400}", old in "[0-4]{1,300}", new in "[5-9]{0,300}") {
+            let (old, new) = (format!("{common}{old}"), format!("{common}{new}"));
+            prop_assert_ne!(excerpt(&old, &new), excerpt(&new, &old));
+            prop_assert!(excerpt(&old, &new).chars().count() <= LONGEST_LINE + 2);
+        }
     }
 }

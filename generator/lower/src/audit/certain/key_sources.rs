@@ -265,10 +265,9 @@ fn missing_key(subject: &Subject<'_>, step: Step<'_>, key: &Member<'_>) -> Findi
         Presence::Computed => "it cannot be configured",
         _ => "it is optional",
     };
-    let message = format!(
-        "`{}` needs `{address}`, but {setting} and {lack}, so a new object may be orphaned",
-        step.documented.call()
-    );
+    let call = step.documented.call();
+    let cause = format!("`{call}` needs `{address}`, but {setting} and {lack}");
+    let message = format!("{cause}, so a new object may be orphaned");
     let mut repairs = Vec::new();
     if subject.is_id(address) {
         repairs.extend(
@@ -279,7 +278,8 @@ fn missing_key(subject: &Subject<'_>, step: Step<'_>, key: &Member<'_>) -> Findi
     if is_sent(key.attribute) && id::NATURAL.contains(&key.name) {
         repairs.insert(0, Repair::rule(&[address], SettingsKey::Required, true));
     }
-    let finding = Finding::new(Kind::KeyMissing, address, &create.position, message);
+    let mut finding = Finding::new(Kind::KeyMissing, address, &create.position, message);
+    finding.why_orphaned = Some(cause);
     // A finished task may have the id, although its schema does not show where.
     let is_polled = task_polls(subject.resource).next().is_some();
     let is_certain =

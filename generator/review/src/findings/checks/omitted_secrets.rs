@@ -25,7 +25,7 @@ fn is_undecided_secret(member: &Member<'_>) -> bool {
     is_secret && is_in_updates && !is_decided && !member.outer.iter().any(|one| one.sensitive)
 }
 
-/// When an update would lack the secret, as a clause; `None` if that is unlikely.
+/// What follows from the stop, as a clause; `None` if an update is unlikely to lack the secret.
 fn occasion(subject: &Subject<'_>, secret: &Member<'_>) -> Option<&'static str> {
     let (resource, attribute) = (subject.resource, secret.attribute);
     let update = resource.operations.update.as_ref()?;
@@ -33,19 +33,23 @@ fn occasion(subject: &Subject<'_>, secret: &Member<'_>) -> Option<&'static str> 
     let is_in_shared_list =
         resource.element.is_some() || resource.owns_listed.iter().any(is_inside);
     if is_in_shared_list && (attribute.write_only || attribute.returned != Returned::Always) {
-        return Some("the list has an element that the resource does not manage");
+        return Some(
+            "an update stops if the list has an element that the resource does not manage",
+        );
     }
     if is_in_shared_list {
-        return Some("an element that the resource does not manage shows a mask for it");
+        return Some(
+            "an update stops if an element that the resource does not manage shows a mask for it",
+        );
     }
     let keeps_omitted = resource.writes.keeps_omitted && secret.outer.is_empty();
     let is_replaced = (update.sends_full_object() || update.body == Body::Echo) && !keeps_omitted;
     if !is_replaced {
         None
     } else if attribute.write_only {
-        Some("it lacks that write-only value, as it does while a configured version stays")
+        Some("an update stops while the version of that write-only value stays the same")
     } else if attribute.presence != Presence::Required {
-        Some("it is not configured, and the object was imported or shows a mask for it")
+        Some("users must configure it after an import, or if reads mask it")
     } else {
         None
     }
@@ -54,7 +58,9 @@ fn occasion(subject: &Subject<'_>, secret: &Member<'_>) -> Option<&'static str> 
 fn finding(subject: &Subject<'_>, secret: &Member<'_>, occasion: &str) -> Finding {
     let address = secret.address.as_str();
     let position = subject.position(&secret.in_request(subject.api, &subject.sent));
-    let message = format!("an update may erase the secret `{address}`, so it stops if {occasion}");
+    let message = format!(
+        "Does an update without `{address}` keep that secret? Until you say so, {occasion}"
+    );
     Finding::new(Kind::SecretOmitted, address, &position, message)
         .repaired_by([Repair::attribute(address, AttributeKey::KeptBy, "omission")])
         .suspected_if(true)

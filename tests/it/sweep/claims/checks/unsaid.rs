@@ -73,8 +73,8 @@ fn succeeds(claim: &Claim<'_>) -> Verdict {
 fn asks_about_stop(claim: &Claim<'_>, error: &str) -> bool {
     let questions = claim.sheet.questions.iter();
     let messages = questions.filter_map(|question| question["message"].as_str());
-    let mut secrets =
-        messages.filter_map(|message| matched("an update may erase the secret `%`, %", message));
+    let mut secrets = messages
+        .filter_map(|message| matched("Does an update without `%` keep that secret? %", message));
     secrets.any(|parts| error.contains(&format!("`{}`", parts[0])))
 }
 
