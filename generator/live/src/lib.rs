@@ -56,6 +56,7 @@ pub use server::{Journal, Store};
 use context::Context;
 use fix::mapping::{Fixer, Remember};
 use gen_lower::report::Analysis;
+use outcome::{Failure, Step};
 use report::Save;
 use std::collections::BTreeSet;
 
@@ -83,7 +84,7 @@ pub struct Round<'a> {
     pub remember: Option<Remember<'a>>,
     /// How many requests a type may spend on trying mapping lines.
     pub budget: Option<u32>,
-    /// Gets a line for each verdict and each shared cause, as soon as that is known.
+    /// Gets the lines of each failure, verdict and shared cause, as soon as that is known.
     pub announce: Option<&'a dyn Fn(&str)>,
     /// Gets the report of each finished type, and the model that was tested. An error stops the run.
     pub save: Option<Save<'a>>,
@@ -107,8 +108,17 @@ pub async fn run(
         .tests
         .iter()
         .flat_map(|(_, created)| created.clone());
+    let alerts = report::Alerts::new(round.announce);
+    let alert = |context: &Context<'_>, type_name: &str, step: Step, failure: &Failure| {
+        alerts.add_failure(&context.server, type_name, step, failure);
+    };
     let mut context =
         Context::start(options, journal, store, progress, confirmed.collect()).await?;
+    // `--fix` may yet end a failure.
+    let may_fix = (environment.rebuild.as_ref()).is_some_and(|rebuild| rebuild.save.is_some());
+    if !may_fix {
+        context.on_failure = Some(&alert);
+    }
     if let Some(record) = round.record
         && !round.is_quick
     {
@@ -128,8 +138,7 @@ pub async fn run(
     (fixer.written, fixer.remember) = (round.written, round.remember);
     fixer.drop_untested_assumptions(&selection);
     let fixer = std::cell::RefCell::new(fixer);
-    let mut verdicts =
-        report::Verdicts::new(&context, selection.tests.len(), round.announce, round.save);
+    let mut verdicts = report::Verdicts::new(&context, selection.tests.len(), &alerts, round.save);
     schedule::run(&context, &fixer, &selection, &mut verdicts).await;
     let mut fixer = fixer.into_inner();
     fixer.generalise();

@@ -67,6 +67,11 @@ pub fn number(marker: &str, attribute: &str, limit: u64) -> u64 {
     (number + u64::from(step)) % limit
 }
 
+/// An index below `limit` that depends on the whole marker, also on the end that it has in a further sample.
+pub fn index(marker: &str, subject: &str, limit: usize) -> usize {
+    (hash(&format!("{marker} {subject}")) >> 32) as usize % limit
+}
+
 /// The last byte of an address, `step` above `first`. It is never that of a network or a broadcast.
 fn last_byte(first: u8, step: u8) -> u8 {
     first.clamp(1, u8::MAX - 2 * RANGE) + step

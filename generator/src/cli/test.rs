@@ -161,6 +161,9 @@ pub fn run(arguments: &Arguments) -> u8 {
     };
     never_read.retain(|name, paths| reports.contains_key(name) && !paths.is_empty());
     let (found, questions) = (findings.audited_by_resource(), findings.by_resource());
+    if !arguments.record {
+        causes::excuse_predicted_stops(&mut reports, &questions);
+    }
     let causes = causes::of(&reports, &found, &analysis);
     let failed = reports
         .values()

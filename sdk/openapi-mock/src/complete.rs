@@ -100,6 +100,9 @@ fn transitional(name: &str, property: &Schema) -> Option<Value> {
 /// Copies path and query parameters into the fields that are named like them.
 fn add_parameters(request: &Request, object: &Schema, fields: &mut Fields) {
     let (route, names) = (request.route, object.names());
+    // A new element of a collection does not have its parent's id, although both may be called `uuid`.
+    let is_element = !route.is_item() && request.document.child(route).is_some();
+    let is_own_id = |name: &str| is_element && among(name, words::IDS);
     let mut add = |owner: &Schema, field: &str, text: Value| {
         let value = codec::typed(&owner.property(field), text);
         if owner.property(field).admits(&value) {
@@ -109,7 +112,7 @@ fn add_parameters(request: &Request, object: &Schema, fields: &mut Fields) {
     for parameter in route.parameters.iter().rev() {
         let field = match route.is_item() && route.parameters.last() == Some(parameter) {
             true => words::field_for(parameter, &names),
-            false => parent_field(route, parameter, &names),
+            false => parent_field(route, parameter, &names).filter(|name| !is_own_id(name)),
         };
         if let Some(field) = field {
             add(object, field, json!(request.argument(parameter)));
@@ -119,12 +122,7 @@ fn add_parameters(request: &Request, object: &Schema, fields: &mut Fields) {
         return;
     }
     let returned = request.document.payload(route);
-    // A new element of a collection does not have its parent's id.
-    let is_element = !route.is_item() && request.document.child(route).is_some();
-    let in_path = route
-        .parameters
-        .iter()
-        .filter(|name| !(is_element && *name == "id"));
+    let in_path = route.parameters.iter().filter(|name| !is_own_id(name));
     let in_path = in_path.filter_map(|name| Some((name.clone(), request.argument(name)?)));
     for (name, text) in in_path.chain(request.query.iter().cloned()) {
         if let Some(owner) = [object, &returned].into_iter().find(|one| one.has(&name)) {

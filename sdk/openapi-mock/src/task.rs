@@ -104,7 +104,25 @@ pub fn is_shared_result(document: &Index, read: &Route) -> bool {
         .routes
         .iter()
         .filter(|route| route.verb != Verb::Get && !route.shape.starts_with(collection));
-    can_succeed && writes.any(|write| document.payload(write).names() == names)
+    can_succeed
+        && writes.any(|write| {
+            document.payload(write).names() == names && !returns_own_object(document, write)
+        })
+}
+
+/// Whether the response of `write` is the written object: the request takes each of its properties, or the item has them.
+/// Another read with these properties, such as one by a UUID, is then no task.
+fn returns_own_object(document: &Index, write: &Route) -> bool {
+    let returned = document.payload(write).names();
+    let has_all = |schema: Schema| returned.iter().all(|name| schema.has(name));
+    let item = if write.is_item() {
+        Some(write)
+    } else {
+        document.child(write)
+    };
+    let read = item.and_then(|item| document.route(Verb::Get, &item.shape));
+    has_all(document.body(&write.operation["requestBody"]))
+        || read.is_some_and(|read| has_all(document.payload(read)))
 }
 
 /// The routes that may read a task of this write. Objects that users edit are no tasks, although `/v1/actions/{id}` may

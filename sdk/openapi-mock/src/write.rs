@@ -89,6 +89,7 @@ pub fn write(request: &Request, store: &mut Store) -> Reply {
             store.remove(&request.path, 0);
             respond::object(request, &Entry::default(), &object, false)
         }
+        None if misses_element(request, store) => respond::error(request, 404, "not found"),
         None if !may_upsert(request) => respond::error(request, 404, "not found"),
         key => update(request, store, key, &object, is_action),
     }
@@ -139,6 +140,18 @@ fn adds_to_collection(request: &Request, element: Option<&Schema>) -> bool {
         }
         _ => false,
     }
+}
+
+/// Whether a `PATCH` that has found no object is for an element of its collection, and not for a singleton at that path.
+fn misses_element(request: &Request, store: &Store) -> bool {
+    let route = request.route;
+    let element = request.document.element(&route.shape);
+    let sends_element =
+        element.is_some_and(|element| members(&request.body).any(|(name, _)| element.has(name)));
+    route.verb == Verb::Patch
+        && !route.is_item()
+        && sends_element
+        && !store.children(&request.path).is_empty()
 }
 
 /// Whether the item can be changed but neither created nor deleted, so it must exist from the start.

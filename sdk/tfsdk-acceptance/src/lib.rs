@@ -10,7 +10,7 @@
 //! | How is a test set up, and what plays Terraform? | `test`, `driver` |
 //! | Which steps does it take? | `lifecycle` |
 //! | What differs on the mock? | `placeholders` |
-//! | Is a failure on the mock the provider's? | `origin`, `amend` |
+//! | Is a failure on the mock the provider's? | `origin`, `amend`, `stops` |
 //! | What differs on a real server, and what cleans up there? | `live`, `sweep` |
 //! | How does `gen test` run a crate's hooks? | `hook_process` |
 //! | What is the result? | `outcome`, `report` |
@@ -27,6 +27,7 @@ mod outcome;
 mod placeholders;
 mod report;
 mod sandbox;
+mod stops;
 mod suite;
 pub mod sweep;
 mod test;

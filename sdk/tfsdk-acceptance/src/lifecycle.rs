@@ -7,6 +7,7 @@ mod others;
 mod remove;
 
 use crate::driver::{Driver, Plan};
+use crate::stops::Stops;
 use crate::{Case, Cause, Check, Failure, Report, Step, Verdict};
 use openapi_mock::origin::Offence;
 use openapi_mock::{Exchange, Mock};
@@ -41,6 +42,7 @@ pub(crate) struct Lifecycle<'a, D: Driver> {
     checks: Option<&'a ResourceChecks>,
     mock: Option<&'a Mock>,
     driver: &'a mut D,
+    stops: Option<&'a Stops>,
     config: Json,
     /// The state after the last write. Steps replace the driver's state temporarily, and may fail before they restore
     /// it.
@@ -67,6 +69,7 @@ impl<'a, D: Driver> Lifecycle<'a, D> {
             checks,
             mock,
             driver,
+            stops: None,
             config: case.create.clone().into(),
             written: D::State::default(),
             checked: 0,
@@ -76,6 +79,11 @@ impl<'a, D: Driver> Lifecycle<'a, D> {
             before_update: None,
             before_removal: None,
         }
+    }
+
+    pub fn watching(mut self, stops: &'a Stops) -> Self {
+        self.stops = Some(stops);
+        self
     }
 
     /// Afterwards the driver's state has the object, unless it was destroyed.
@@ -116,7 +124,11 @@ impl<'a, D: Driver> Lifecycle<'a, D> {
                 }
                 Stage::Check(check, _) => report.checks.insert(check, verdict),
             };
-            if report.failure().is_some() {
+            let stop = self.stops.and_then(Stops::take);
+            if let Some(cause) = report.failure().map(|(_, failure)| failure.cause) {
+                if cause == Cause::ProviderError {
+                    report.stop = stop;
+                }
                 break;
             }
         }

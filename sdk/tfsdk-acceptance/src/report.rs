@@ -28,6 +28,9 @@ pub struct Report {
     /// Whether the document forbids the generated values of the create, so that the test has looked for others.
     #[doc(hidden)]
     pub has_amended_create: bool,
+    /// Why the provider has declined to send a write, if that is the failure. Known only of one inside this process.
+    #[doc(hidden)]
+    pub stop: Option<tfsdk_rest::observe::Stop>,
     /// The values that the document forbids in the step that failed.
     pub(crate) offences: Vec<openapi_mock::origin::Offence>,
     /// Whether the test failed at a generated value, and found no valid one.
@@ -42,6 +45,13 @@ impl Report {
         let mut report = Self::default();
         report.outcome.skipped = Some(reason.to_owned());
         report
+    }
+
+    /// The same report with a skip in place of its failure. `excuse` says why the mock cannot judge that.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn excused(self, excuse: &str) -> Self {
+        crate::origin::skip(self, excuse)
     }
 
     /// The steps and then the checks, by name.

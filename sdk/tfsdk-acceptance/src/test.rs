@@ -4,6 +4,7 @@
 use crate::amend::{self, Inputs};
 use crate::driver::{Harness, Terraform};
 use crate::lifecycle::{Lifecycle, Subject};
+use crate::stops::Stops;
 use crate::{
     Case, Cases, Cause, Checks, Failure, MOCK_URL, Outcome, Report, Step, UNIQUE, Verdict, live,
     origin,
@@ -12,6 +13,7 @@ use openapi_mock::{Document, Mock, Options};
 use serde_json::Value as Json;
 use std::error::Error;
 use std::path::Path;
+use std::sync::Arc;
 use std::time::Duration;
 use tfsdk_cases::ResourceChecks;
 use tfsdk_rest::declaration;
@@ -238,9 +240,10 @@ impl<'a> Test<'a> {
             checks,
             mock: Some(&mock),
         };
+        let stops = Arc::new(Stops::default());
         let mut core = match target {
             Target::Declaration(provider) => {
-                let provider = RestProvider::new(provider);
+                let provider = RestProvider::new(provider).observed_by(stops.clone());
                 Core::direct(tfsdk::serve::service(provider)).await?
             }
             Target::Binary(binary) => {
@@ -256,7 +259,8 @@ impl<'a> Test<'a> {
             core,
             address: format!("{}.test", self.type_name),
         };
-        let report = Lifecycle::new(subject, &mut driver).run(self.limit).await;
+        let lifecycle = Lifecycle::new(subject, &mut driver).watching(&stops);
+        let report = lifecycle.run(self.limit).await;
         // Lets the process remove its socket. One that is slow to stop is killed.
         let _ = driver.core.shut_down().await;
         Ok(report)

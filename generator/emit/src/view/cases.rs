@@ -16,13 +16,14 @@ pub use checks::{checks, never_read, removal};
 use super::examples::sample::{self, Sample};
 use super::name;
 use crate::model::{
-    AttributeMap, Authentication, Fact, Flow, Kind, Literal, Nesting, OnDestroy, Operation,
+    AttributeMap, Authentication, Body, Fact, Flow, Kind, Literal, Nesting, OnDestroy, Operation,
     Presence, Provider, Resource, Returned, Sent,
 };
 use serde::Serialize;
 use serde_json::{Value as Json, json};
 use std::collections::BTreeSet;
 use tfsdk_cases::{Case, Cases, MOCK_URL, Step, Values};
+use tfsdk_conventions::placeholder::{self, Side};
 
 /// The number of cases that also run with the real Terraform by default; each takes seconds.
 const WITH_TERRAFORM: usize = 3;
@@ -227,10 +228,10 @@ fn configure(resource: &Resource, case: &mut Case) {
         }
     }
     ids::separate(resource, &mut attributes);
-    let change = operations
-        .update
-        .as_ref()
-        .and_then(|_| reset::change_before(resource, &attributes));
+    let change = operations.update.as_ref().and_then(|update| {
+        let selectable = with_fixed_selectors(resource, update, &attributes);
+        reset::change_before(resource, &selectable)
+    });
     if let Some(sample::Change {
         before: Json::Object(before),
         after: Json::Object(mut after),
@@ -258,6 +259,33 @@ fn configure(resource: &Resource, case: &mut Case) {
             .insert(resource.protected_by.clone(), false.into());
         case.update.remove(&resource.protected_by);
     }
+}
+
+/// An update without the object's id selects the object by the arguments that its body names, as `{"key": "{key}"}` does.
+/// A new value there would find no object on the mock, so the test changes another argument.
+fn with_fixed_selectors(
+    resource: &Resource,
+    update: &Operation,
+    attributes: &AttributeMap,
+) -> AttributeMap {
+    let mut attributes = attributes.clone();
+    let (Body::Fixed(template), Some(key)) = (&update.body, resource.key()) else {
+        return attributes;
+    };
+    let named: Vec<&str> = placeholder::in_template(template).collect();
+    let sends_key = update.path_parameters.values().any(|name| name == key)
+        || update
+            .arguments()
+            .any(|argument| argument.attribute() == Some(key))
+        || update.always.contains(key)
+        || named.iter().any(|name| Side::strip(name) == key);
+    if sends_key || !placeholder::has_others(template) {
+        return attributes;
+    }
+    for (name, attribute) in &mut attributes {
+        attribute.replaces |= named.contains(&name.as_str());
+    }
+    attributes
 }
 
 /// Makes the test configure an identifying attribute such as `metadata.name`, if a create can set it.

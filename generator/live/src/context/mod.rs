@@ -10,7 +10,7 @@ use crate::draft::Addition;
 use crate::instance::Kept;
 use crate::log::{Event, Log, Observed};
 use crate::options::{Effort, Options};
-use crate::outcome::{KeptBy, Recorded, Step};
+use crate::outcome::{Failure, KeptBy, Recorded, Step};
 use crate::plan::{Adjustments, Changes, Learned, Memo, Planner, TestPlan};
 use crate::server::{Journal, Object, Server, Store};
 use crate::table::outputs::RenewedMembers;
@@ -29,6 +29,9 @@ use tokio::signal::unix::{SignalKind, signal};
 
 /// The lines that the report has for an argument that points back, by its type and path.
 type CededLinks = BTreeMap<(String, String), Vec<Addition>>;
+
+/// Takes the type's name, the step and its failure.
+pub type OnFailure<'a> = &'a dyn Fn(&Context<'_>, &str, Step, &Failure);
 
 /// No further object of a type is created once this many could not be deleted.
 const MOST_ABANDONED: usize = 3;
@@ -64,6 +67,10 @@ pub struct Context<'a> {
     pub kept_secrets: Rc<RefCell<BTreeMap<String, KeptBy>>>,
     /// The lists of that type to which an update has added an element, each with the members that the server then renews.
     pub renewed_members: Rc<RefCell<BTreeMap<String, RenewedMembers>>>,
+    /// How many writes of that type have ended in a server error each time that they were repeated.
+    pub writes_in_vain: Rc<Cell<usize>>,
+    /// Gets each failure of the user's own mapping when it happens.
+    pub on_failure: Option<OnFailure<'a>>,
     pub ceded_links: Rc<RefCell<CededLinks>>,
     /// The referenced objects that finished tests have left for later ones.
     pub spare: Rc<RefCell<Vec<Kept>>>,
@@ -128,6 +135,8 @@ impl<'a> Context<'a> {
             failed_subsets_of: Rc::default(),
             kept_secrets: Rc::default(),
             renewed_members: Rc::default(),
+            writes_in_vain: Rc::default(),
+            on_failure: None,
             ceded_links: Rc::default(),
             url,
             confirmed: Rc::new(confirmed),
@@ -157,6 +166,7 @@ impl<'a> Context<'a> {
             spared: spared.unwrap_or_default(),
             server: self.server.new_worker(),
             activity: Rc::default(),
+            writes_in_vain: Rc::default(),
             failed_subsets_of: Rc::default(),
             kept_secrets: Rc::default(),
             renewed_members: Rc::default(),

@@ -15,23 +15,26 @@ pub struct Obstacle {
     pub message: String,
     /// The arguments that the error names.
     pub arguments: Vec<String>,
+    /// The arguments for which the test has held the create back, because a listed object has their values.
+    pub colliding: Vec<String>,
 }
 
 impl Context<'_> {
     /// Takes note of a failed create, if its values are to blame.
     pub fn note_obstacle(&self, test_plan: &TestPlan, failure: &Failure) {
-        let Some(rejection) = failure.rejection() else {
-            return;
+        let arguments = match failure.rejection() {
+            _ if !failure.colliding.is_empty() => Vec::new(),
+            Some(rejection) if matches!(rejection.status, 400 | 422) => {
+                let named = named_arguments(test_plan, &rejection.body).into_iter();
+                named.map(|(name, _)| name.clone()).collect()
+            }
+            _ => return,
         };
-        if !matches!(rejection.status, 400 | 422) {
-            return;
-        }
-        let named = named_arguments(test_plan, &rejection.body).into_iter();
-        let arguments = named.map(|(name, _)| name.clone()).collect();
         let obstacle = Obstacle {
             resource: test_plan.resource.clone(),
             message: failure.message.clone(),
             arguments,
+            colliding: failure.colliding.clone(),
         };
         self.obstacles
             .borrow_mut()

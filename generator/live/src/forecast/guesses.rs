@@ -28,6 +28,8 @@ pub struct Guesses {
     forms: BTreeSet<Form>,
     required: Section,
     optional: Section,
+    /// The keywords for which a single listed object would hold a create back.
+    keywords: Section,
 }
 
 impl Guesses {
@@ -49,6 +51,18 @@ impl Guesses {
     fn add(&mut self, analysis: &Analysis, planner: &Planner, sampler: &Sampler, is_tested: bool) {
         let test_plan = sampler.test_plan;
         let config = sampler.configuration().unwrap_or_default();
+        for path in test_plan.fixed_keywords() {
+            let keys = "shared: true".to_owned();
+            let types = self
+                .keywords
+                .entry(Guess {
+                    path,
+                    keys,
+                    hint: None,
+                })
+                .or_default();
+            types.insert(analysis.short(&test_plan.type_name).to_owned());
+        }
         // The run does not guess these, but asks for them.
         let unverifiable = test_plan.unverifiable_keys();
         for path in test_plan
@@ -99,7 +113,9 @@ impl Guesses {
         let targets = "The test creates an object for each of these references. Correct a wrong type with `reference`, or use an existing object with `lookup`";
         let values =
             "a made-up value for these. Add the rule if the server takes only certain values";
-        section_text(targets, &self.targets)
+        let keywords = "A create is held back if just one existing object has its value for one of these, as it may overwrite that object. Add the rule if objects may share the value, or else give a second one";
+        section_text(keywords, &self.keywords)
+            + &section_text(targets, &self.targets)
             + &self.forms_text()
             + &section_text(&format!("Each create gets {values}"), &self.required)
             + &section_text(&format!("Updates get {values}"), &self.optional)

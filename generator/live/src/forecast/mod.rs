@@ -9,7 +9,7 @@ mod mistakes;
 mod text;
 
 pub use mistakes::InvalidValues;
-pub use text::{SKIP_VARIANT, rule_line, type_pattern, typed_by, values_for};
+pub use text::{FLAG_VALUES, SKIP_VARIANT, rule_line, type_pattern, typed_by, values_for};
 
 use crate::body;
 use crate::options::{Options, Selection};
@@ -30,8 +30,6 @@ pub struct Forecast {
     guesses: guesses::Guesses,
     /// The types that are not tested, with the reason.
     skipped: BTreeMap<String, String>,
-    /// Whether a line in the overrides would let one of those be tested.
-    lacks_types: bool,
 }
 
 /// One argument that lacks the same thing in one or more types.
@@ -111,10 +109,6 @@ impl Forecast {
                 .collect(),
             guesses: guesses::Guesses::new(analysis, &planner, &created, &tested),
             skipped: selection.skipped.clone(),
-            lacks_types: !selection
-                .skipped
-                .keys()
-                .all(|name| planner.is_left_out(name)),
         }
     }
 }

@@ -4,8 +4,9 @@ use super::{Cause, Forecast, Lack};
 use crate::plan::{NEEDS_ALWAYS, NEEDS_FREE_VALUE, NEEDS_SECOND_VALUE, NEEDS_VALUE};
 use gen_lower::report::one_line;
 use gen_model::model::{Attribute, Kind};
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
+pub const FLAG_VALUES: &str = "values: [true, false]";
 pub const SKIP_VARIANT: &str = "skip: another run tests this variant";
 
 const MOST_SHOWN: usize = 10;
@@ -29,8 +30,18 @@ impl Forecast {
         }
         let most = if verbose { usize::MAX } else { MOST_SHOWN };
         let mut text = "These arguments cannot be tried without a value from you:\n".to_owned();
+        let mut by_reason: Vec<(&str, Vec<String>)> = Vec::new();
         for cause in self.causes.iter().take(most) {
-            text += &format!("  {}\n", cause.summary());
+            match by_reason
+                .iter_mut()
+                .find(|(reason, _)| *reason == cause.reason())
+            {
+                Some((_, subjects)) => subjects.push(cause.subject()),
+                None => by_reason.push((cause.reason(), vec![cause.subject()])),
+            }
+        }
+        for (reason, subjects) in by_reason {
+            text += &format!("  {}: {}\n", subjects.join(", "), one_line(reason));
         }
         if self.causes.len() > most {
             text += &format!(
@@ -69,16 +80,31 @@ impl Forecast {
             text += &format!("  # It takes {}\n", cause.hint);
             text += &format!("  # - {rule}\n");
         }
-        for (type_name, reason) in &self.skipped {
-            text += &format!("\n# {type_name} is not tested: {}\n", one_line(reason));
-        }
+        text.extend(self.untested().map(|line| format!("\n# {line}\n")));
         text
+    }
+
+    /// One line for each reason for which types are not tested.
+    fn untested(&self) -> impl Iterator<Item = String> {
+        let mut by_reason = BTreeMap::<&str, Vec<&str>>::new();
+        for (type_name, reason) in &self.skipped {
+            by_reason.entry(reason).or_default().push(type_name);
+        }
+        by_reason.into_iter().map(|(reason, types)| {
+            let verb = if types.len() == 1 { "is" } else { "are" };
+            format!(
+                "{} {verb} not tested: {}",
+                types.join(", "),
+                one_line(reason)
+            )
+        })
     }
 
     /// For a dry run: what the overrides still lack, and the guesses that a reader can check before the server does.
     pub fn preview(&self) -> String {
         let mut text = String::new();
-        if !self.causes.is_empty() || self.lacks_types {
+        let lacks_rules = !self.causes.is_empty();
+        if lacks_rules {
             text += "\nNot every resource can pass yet. Add to the overrides:\n";
             text += &self.overrides_with(&(&self.fixtures | &self.parents));
         } else if !self.parents.is_empty() {
@@ -86,10 +112,8 @@ impl Forecast {
             text += "\n`--fix` also tests the types that the named ones need. To only create them, add to the overrides:\n";
             text += &format!("fixtures: [{names}]\n");
         }
-        if self.causes.is_empty() && !self.lacks_types {
-            for (type_name, reason) in &self.skipped {
-                text += &format!("\n{type_name} is not tested: {}\n", one_line(reason));
-            }
+        if !lacks_rules {
+            text.extend(self.untested().map(|line| format!("\n{line}\n")));
         }
         text + &self.guesses.text()
     }
@@ -167,7 +191,7 @@ pub fn typed_by(kind: &str) -> String {
 /// The `values` of a rule to fill in, in the shape that the argument takes.
 pub fn values_for(attribute: Option<&Attribute>) -> &'static str {
     match attribute.map(|attribute| &attribute.kind) {
-        Some(Kind::Boolean) => "values: [true, false]",
+        Some(Kind::Boolean) => FLAG_VALUES,
         Some(Kind::List(_) | Kind::Set(_)) => "values: [[FIRST], [SECOND]]",
         Some(Kind::Map(_) | Kind::Object(_)) => "values: [{KEY: FIRST}, {KEY: SECOND}]",
         _ => "values: [FIRST, SECOND]",

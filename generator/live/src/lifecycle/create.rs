@@ -114,7 +114,7 @@ impl Lifecycle<'_> {
     }
 
     /// Deletes the subject, because the next object may have the same name.
-    async fn delete_subject(&mut self) -> bool {
+    pub(super) async fn delete_subject(&mut self) -> bool {
         if self.is_over() || !self.can_recreate() {
             return false;
         }
@@ -258,7 +258,7 @@ impl Lifecycle<'_> {
         self.record_failure(Step::Update, &samples, result).ok()
     }
 
-    async fn configure_another(&mut self) -> bool {
+    pub(super) async fn configure_another(&mut self) -> bool {
         let next = self.fixture.instance(self.test_plan);
         // A server may put the object's own name into its other values.
         let initial = self
@@ -275,14 +275,17 @@ impl Lifecycle<'_> {
 
     /// Creates the subject with the samples. One that may overwrite somebody else's object gets another value, or else is
     /// dropped as untried.
-    async fn create_with_free_values(&mut self, samples: &mut Vec<Sample>) -> Checked {
+    pub(super) async fn create_with_free_values(&mut self, samples: &mut Vec<Sample>) -> Checked {
         let (base, mut taken) = (self.subject.config.clone(), Vec::new());
         loop {
             let result = self.create_with(samples).await;
             let Some(collision) = self.context.server.take_collision() else {
                 return result;
             };
-            let is_blamed = |one: &Sample| collision.attributes.contains(&one.path);
+            let is_blamed = |sample: &Sample| {
+                let mut colliding = collision.attributes.iter();
+                colliding.any(|path| body::is_within(path, &sample.path))
+            };
             let Some(first) = samples.iter().position(is_blamed) else {
                 return result.map_err(|mut failure| {
                     failure.cause = Cause::InvalidConfiguration;

@@ -34,7 +34,7 @@ impl Lifecycle<'_> {
         // The first read of a new object may have looked like that of a deleted one.
         self.current
             .take_if(|_| self.table.deletion.iter().any(|one| one.after.status < 300));
-        let before = Some(self.read().await).filter(|one| !one.is_null());
+        let before = Some(self.main_read().await).filter(|one| !one.is_null());
         // The raw read is better evidence than the provider's warning that the object can still be read.
         let mut after = None;
         let (result, warning) = match self.fixture.terraform.destroy(&address).await {

@@ -236,7 +236,7 @@ impl Lifecycle<'_> {
 
     /// Runs all checks on one group. The first argument changes alone, so that one update has the smallest
     /// configuration and the next must keep it. What remains of a rejected group changes at once.
-    async fn check_group(&mut self, samples: &[Sample], config: &Json) -> Checked {
+    pub(super) async fn check_group(&mut self, samples: &[Sample], config: &Json) -> Checked {
         let mut changed = samples.to_vec();
         changed.retain(|one| one.source != Source::Configured);
         if samples.is_empty() {

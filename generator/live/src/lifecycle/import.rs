@@ -105,7 +105,7 @@ impl Lifecycle<'_> {
     /// Records the import's result for one argument. A value that only the import shows also proves its create and update.
     fn note_imported(&mut self, row: &str, imported: &Json, is_changed: bool) {
         let value = body::get(&self.subject.config, row);
-        let is_shown = !body::is_empty(imported) && body::covers(imported, value) && !is_changed;
+        let is_shown = !body::is_empty(imported) && self.shows(row, imported, value) && !is_changed;
         if is_shown && matches!(self.seen.get(row), None | Some(Seen::Absent | Seen::Hidden)) {
             // No raw read showed the value but the import has it: it is in the id, or comes from a further request.
             self.seen.insert(row.to_owned(), Seen::Read);

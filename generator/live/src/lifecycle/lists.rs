@@ -178,7 +178,7 @@ impl Lifecycle<'_> {
                 continue;
             };
             let found = self.fixture.terraform.read_data_source(&name, config).await;
-            let read = self.read().await;
+            let read = self.main_read().await;
             let result = found.and_then(|found| self.expect_values(&name, &source, &found, &read));
             self.record(Step::DataSource, &name, result);
         }

@@ -7,6 +7,8 @@
 //! | Question | Module |
 //! | --- | --- |
 //! | Which arguments are checked, with which values, and which together? | `samples`, `groups`, `constraints`; `smallest` in a quick run |
+//! | How much of it is run? | `scope` |
+//! | Which arguments of a failed group conflict? | `conflicts` |
 //! | Does a create, or an update, store the values? | `create`, `update` |
 //! | Is the plan empty after an import? | `import` |
 //! | Is a change outside Terraform noticed and reverted? | `drift` |
@@ -21,17 +23,19 @@
 //! | Does an argument work alone if the server derives another from it? | `derived`, `subsets` |
 //! | What does the first lifecycle do in place of the experiment? | `screening` |
 //! | Would users have to write a value twice? | `duplicates` |
-//! | What does the server really have? | `raw_reads` |
+//! | What does the server really have? | `raw_reads`, `further_reads` |
 //! | Why did a check not run? | `untried` |
 //! | How is the server left as it was? | `singleton`, `cleanup` |
 
 mod cleanup;
+mod conflicts;
 mod constraints;
 mod create;
 mod derived;
 mod destroy;
 mod drift;
 mod duplicates;
+mod further_reads;
 mod groups;
 mod import;
 mod listed_values;
@@ -43,6 +47,7 @@ mod raw_reads;
 mod removal_result;
 mod remove;
 mod samples;
+mod scope;
 mod screening;
 mod secrets;
 mod singleton;
@@ -61,6 +66,7 @@ use crate::outcome::{Cause, Cell, Checked, Failure, Key, Outcome, Step};
 use crate::plan::TestPlan;
 use crate::server::{Lookup, MASK};
 use crate::table::Table;
+use further_reads::RawRead;
 use gen_lower::report::Analysis;
 use raw_reads::Seen;
 use serde_json::Value as Json;
@@ -70,28 +76,7 @@ use tfsdk_testing::Action;
 use tfsdk_testing::changes::Summary;
 
 pub use cleanup::clean_up;
-
-/// How much of a lifecycle is run.
-#[derive(Clone)]
-pub enum Scope {
-    Whole,
-    /// All checks, before any experiment. An argument that makes its group fail is only noted as a suspect.
-    Screening,
-    /// All checks of the arguments that the screening has left undecided.
-    Suspects(BTreeSet<String>),
-    /// Only the create and the destroy.
-    Existence,
-    /// Stop when a cell fails that the earlier lifecycle has proven.
-    UntilWorse,
-    /// Only these arguments. Unless the set is empty, the lists and data sources are not tried.
-    Arguments(BTreeSet<String>),
-}
-
-impl Scope {
-    pub fn of<'p>(paths: impl IntoIterator<Item = &'p str>) -> Self {
-        Self::Arguments(paths.into_iter().map(str::to_owned).collect())
-    }
-}
+pub use scope::Scope;
 
 struct Lifecycle<'a> {
     context: &'a Context<'a>,
@@ -120,9 +105,11 @@ struct Lifecycle<'a> {
     /// The raw read of a new object with `base`.
     initial: Json,
     /// The subject's raw read since the last write.
-    current: Option<Json>,
+    current: Option<RawRead>,
     /// How the raw read showed each argument's latest value.
     seen: BTreeMap<String, Seen>,
+    /// Each argument and sent value that the server has returned in another spelling, with that spelling.
+    spellings: Vec<(String, Json, Json)>,
     /// The checks that passed, but whose result no raw read shows.
     unseen: BTreeSet<Key>,
     /// The state of a singleton before the test changed it.
@@ -159,6 +146,10 @@ pub async fn run(
     let references = test_plan.references.keys().chain(test_plan.untried.keys());
     let own_steps = names.chain(references.map(|path| (path, Step::Reference)));
     let is_existence = matches!(scope, Scope::Existence);
+    let conflicting_groups = match &scope {
+        Scope::Conflicts(groups) => Some(groups.clone()),
+        _ => None,
+    };
     let mut lifecycle = Lifecycle {
         context,
         test_plan,
@@ -178,6 +169,7 @@ pub async fn run(
         current: None,
 
         seen: BTreeMap::new(),
+        spellings: Vec::new(),
         unseen: BTreeSet::new(),
         original: None,
         rejection: None,
@@ -198,9 +190,10 @@ pub async fn run(
             ..Outcome::default()
         },
     };
-    let exists = match is_existence {
-        true => lifecycle.create_and_destroy().await,
-        false => lifecycle.steps().await,
+    let exists = match conflicting_groups {
+        Some(groups) => Box::pin(lifecycle.narrow_groups(groups)).await,
+        None if is_existence => lifecycle.create_and_destroy().await,
+        None => lifecycle.steps().await,
     };
     // After an early end, empty cells get no reason: they say nothing about the mapping line on trial.
     if !lifecycle.is_worse() {
@@ -379,7 +372,29 @@ impl Lifecycle<'_> {
             Cell::Limited(failure) => Cell::Limited(self.with_evidence(failure)),
             cell => cell,
         };
+        if let Cell::Failed(failure) = &cell {
+            self.announce(step, subject, failure);
+        }
         self.outcome.record(step, subject, cell);
+    }
+
+    /// Reports a failure at once, unless it is one of a trial, or the overrides or the mapping may accept it.
+    fn announce(&self, step: Step, subject: &str, failure: &Failure) {
+        let mut paths = body::parents(subject).chain([subject]);
+        let is_accepted = paths.any(|path| {
+            let rule = self.test_plan.rules.get(path);
+            rule.is_some_and(|rule| rule.accept.contains_key(&step.check().to_string()))
+        });
+        let is_first_lifecycle = self.is_existence || self.is_screening;
+        if let Some(on_failure) = self.context.on_failure
+            && is_first_lifecycle
+            && !is_accepted
+            // The experiment may show that the server generates a value that stays, or adds the elements.
+            && !matches!(failure.cause, Cause::NotRemoved | Cause::SharedCollection)
+        {
+            let step = self.outcome.reported_step(&(step, subject.to_owned()));
+            on_failure(self.context, &self.test_plan.type_name, step, failure);
+        }
     }
 
     /// Records a warning about an attribute as its failure, and returns any other warning.
@@ -399,14 +414,6 @@ impl Lifecycle<'_> {
             Some(index) => self.context.server.look_up(index).await,
             None => Lookup::Unknown,
         }
-    }
-
-    /// The subject's raw read, cached until the next write; null if there is none.
-    async fn read(&mut self) -> Json {
-        if self.current.is_none() {
-            self.current = self.look().await.found();
-        }
-        self.current.clone().unwrap_or_default()
     }
 
     fn state(&self) -> Json {

@@ -70,11 +70,32 @@ impl Lifecycle<'_> {
         Tracer::new(self.test_plan, path, value, &self.context.server.token)
     }
 
+    /// Whether `stored` is the value `sent`: as it is, by the provider's equality, or as the server has spelled it before.
+    pub(super) fn shows(&self, path: &str, stored: &Json, sent: &Json) -> bool {
+        if covers(stored, sent) {
+            return true;
+        }
+        let mut spellings = self.spellings.iter();
+        if spellings.any(|known| known.0 == path && known.1 == *sent && known.2 == *stored) {
+            return true;
+        }
+        if stored.is_null() || !self.is_read(path) {
+            return false;
+        }
+        let [stored, sent] = [stored, sent].map(|value| {
+            let mut config = Json::Null;
+            body::set(&mut config, path, value.clone());
+            config.to_string()
+        });
+        self.test_plan.codec().is_equal(&stored, &sent)
+    }
+
     /// Finds the configured value in `after`. `before` is the object before an update, or else another one or null.
     pub(super) fn locate_value(&self, step: Step, path: &str, [before, after]: [&Json; 2]) -> Seen {
         let value = body::get(&self.subject.config, path);
         let [old, new] = [before, after].map(|read| self.decoded(read, path));
-        if !new.is_null() && (covers(&new, value) || new != old && !body::is_blank(&new)) {
+        if !new.is_null() && (self.shows(path, &new, value) || new != old && !body::is_blank(&new))
+        {
             return Seen::Read;
         }
         let tracer = self.tracer(path, value);
@@ -148,6 +169,10 @@ impl Lifecycle<'_> {
             Seen::Ignored(stored) => (Cause::NotStored, stored),
             _ if self.own_strings(earlier).iter().any(is_stale) => (Cause::NotRemoved, &now),
             _ => {
+                if seen == Seen::Read && !now.is_null() && !covers(&now, value) {
+                    self.spellings
+                        .push((path.to_owned(), value.clone(), now.clone()));
+                }
                 self.seen.insert(path.to_owned(), seen);
                 return Ok(());
             }
@@ -254,7 +279,8 @@ impl Lifecycle<'_> {
             let value = body::get(&self.subject.config, path);
             let [old, new] = [before, after].map(|read| self.stored(read, path));
             let is_reset = body::is_empty(&new) || new == self.stored(&self.initial, path);
-            if !old.is_null() && covers(&old, value) && !covers(&new, value) && is_reset {
+            let is_lost = self.shows(path, &old, value) && !self.shows(path, &new, value);
+            if !old.is_null() && is_lost && is_reset {
                 let message = format!(
                     "the update of `{}` erased `{path}` on the server",
                     changed[0]
@@ -263,7 +289,8 @@ impl Lifecycle<'_> {
                 let mut writes = traffic
                     .iter()
                     .filter(|one| one.is_write() && one.is_success());
-                let culprit = writes.find(|write| !covers(&self.stored(&write.body, path), value));
+                let culprit =
+                    writes.find(|write| !self.shows(path, &self.stored(&write.body, path), value));
                 return Err(Failure::new(Cause::Overwritten, message)
                     .of(path)
                     .caused_by(culprit)

@@ -29,6 +29,8 @@ struct Removal<'s> {
     removed: &'s Json,
     /// What the server has afterwards.
     now: Json,
+    /// Whether that is still the removed value, in any spelling.
+    has_stayed: bool,
     /// What the first object had.
     initial: Json,
     origin: Origin,
@@ -38,7 +40,7 @@ impl Removal<'_> {
     /// Whether the removal has worked: a `width` of 23 is 19 again, as in a new object, or it is null.
     fn is_restored(&self) -> bool {
         let is_as_new = covers(&self.now, &self.initial) && covers(&self.initial, &self.now);
-        let has_changed = !covers(&self.now, self.removed);
+        let has_changed = !self.has_stayed;
         let has_no_default = body::is_blank(&self.initial) && !self.removed.is_boolean();
         let takes_any_other_value = self.origin != Origin::Constant || has_no_default;
         is_as_new || self.now.is_null() || has_changed && takes_any_other_value
@@ -95,6 +97,7 @@ impl Lifecycle<'_> {
         Removal {
             path,
             removed: &sample.value,
+            has_stayed: self.shows(path, &now, &sample.value),
             now,
             initial,
             origin,

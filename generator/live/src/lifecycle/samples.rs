@@ -168,10 +168,13 @@ impl Lifecycle<'_> {
     fn new_value(&self, path: &str) -> Option<Sample> {
         let marker = &self.subject.marker;
         let probe = self.fixture.test_values(marker, path)?;
-        let (configured, stored) = (
-            body::get(&self.subject.config, path),
-            self.stored(&self.initial, path),
-        );
+        let configured = body::get(&self.subject.config, path);
+        // A new object's `1.500000` is the sample `1.5`, which would prove nothing.
+        let initial = self.stored(&self.initial, path);
+        let mut samples = probe.values.iter();
+        let respelled = samples
+            .find(|value| !body::covers(&initial, value) && self.shows(path, &initial, value));
+        let stored = respelled.cloned().unwrap_or(initial);
         let shown = Some(&stored).filter(|one| !one.is_null());
         let measured = self.table.arguments.get(path);
         // An error may have asked for a value that looks like none, such as `{}`.

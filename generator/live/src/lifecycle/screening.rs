@@ -141,7 +141,7 @@ impl Lifecycle<'_> {
         let index = server
             .latest(&self.subject.marker)
             .filter(|_| refreshes_from_list && self.is_decisive)?;
-        let read = self.read().await;
+        let read = self.main_read().await;
         let (elements, _) = server.list_for(&server.object(index)).await?;
         let element = elements
             .into_iter()

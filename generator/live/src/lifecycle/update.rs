@@ -22,6 +22,11 @@ impl Lifecycle<'_> {
     /// so once in a lifecycle it waits for a server that does not know the object yet.
     pub(super) async fn apply_in_place(&mut self) -> Checked<Applied> {
         let mut result = self.plan_and_update().await;
+        let mut attempt = 0;
+        while result.is_err() && self.fixture.should_repeat(attempt).await {
+            result = self.plan_and_update().await;
+            attempt += 1;
+        }
         if self.has_awaited_subject || !self.is_subject_unknown(&result) {
             return result;
         }

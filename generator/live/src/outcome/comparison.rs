@@ -138,6 +138,7 @@ impl Outcome {
         outcome.hard_to_clear.extend(later.hard_to_clear);
         outcome.listed.extend(later.listed);
         outcome.failed_groups.extend(later.failed_groups);
+        outcome.add_conflicting_groups(later.conflicting_groups);
         outcome.joint_failures.extend(later.joint_failures);
         outcome.is_finished = later.is_finished;
         outcome

@@ -87,6 +87,10 @@ pub struct Failure {
     pub place: Option<Steps>,
     /// The resource's entries that the provider's diagnostic suggests.
     pub advice: Vec<Json>,
+    /// The arguments for which the test has held a create back, because another object may have their values.
+    pub colliding: Vec<String>,
+    /// The arguments that fail only in one write, if there are several.
+    pub combination: Vec<String>,
 }
 
 impl Failure {
@@ -102,6 +106,8 @@ impl Failure {
             reads: None,
             place: None,
             advice: Vec::new(),
+            colliding: Vec::new(),
+            combination: Vec::new(),
         })
     }
 
@@ -132,6 +138,15 @@ impl Failure {
         last.filter(|one| one.status >= 400)
     }
 
+    /// The provider's last write, if it has got no response or a server error.
+    pub fn failed_write(&self) -> Option<&Exchange> {
+        let last = self
+            .traffic
+            .iter()
+            .rfind(|sent| sent.is_write() && !sent.is_raw);
+        last.filter(|write| write.is_server_failure())
+    }
+
     /// The exchange that shows the failure best.
     pub fn exchange(&self) -> Option<&Exchange> {
         let own = || self.traffic.iter().rev().filter(|one| !one.is_raw);
@@ -143,7 +158,8 @@ impl Failure {
             .find(|one| one.is_write())
             .filter(|_| !is_about_reading);
         let culprit = self.culprit.as_ref();
-        culprit.or(self.rejection()).or(write).or(own().next())
+        let refused = self.rejection().or(self.failed_write());
+        culprit.or(refused).or(write).or(own().next())
     }
 }
 

@@ -4,6 +4,7 @@
 //! height, design_id, note   the server has another `height`
 //! height                    passes
 //! design_id, note           passes, so the two parts conflict
+//! height, design_id         fails, so the report does not name `note`
 //! ```
 
 use super::{Cause, Cell, Failure, Outcome, Step};
@@ -19,7 +20,7 @@ pub struct FailedGroup {
 
 impl FailedGroup {
     /// Whether the values are only invalid together. Users then get that error, and nothing is stored.
-    fn is_invalid(&self) -> bool {
+    pub fn is_invalid(&self) -> bool {
         let is_refused = self.failure.rejection().is_some_and(|one| one.status < 500);
         let has_stored = self
             .failure
@@ -29,21 +30,49 @@ impl FailedGroup {
         self.failure.cause == Cause::InvalidConfiguration || is_refused && !has_stored
     }
 
-    /// The argument that the failure names, or else the first; and the others.
-    fn parts(&self) -> (&str, String) {
-        let named = self
-            .paths
-            .iter()
-            .find(|path| body::is_related(path, &self.failure.attribute));
-        let own = named.unwrap_or(&self.paths[0]);
-        let others = Vec::from_iter(
-            self.paths
-                .iter()
-                .filter(|path| *path != own)
-                .map(|path| format!("`{path}`")),
-        );
-        (own.as_str(), others.join(", "))
+    /// The argument that the failure names, or else the first.
+    fn subject(&self) -> &str {
+        let mut paths = self.paths.iter();
+        let named = paths.find(|path| body::is_related(path, &self.failure.attribute));
+        named.unwrap_or(&self.paths[0])
     }
+
+    fn note(&self) -> String {
+        let (names, message) = (quoted(self.paths.iter()), &self.failure.message);
+        let refuser = match self.failure.cause {
+            Cause::InvalidConfiguration => "the provider",
+            _ => "the server",
+        };
+        format!("{refuser} refused this combination: {names}. {message}")
+    }
+
+    fn joint_failure(&self) -> Box<Failure> {
+        let (subject, message) = (self.subject(), &self.failure.message);
+        let others = quoted(self.paths.iter().filter(|path| *path != subject));
+        let message = if others.is_empty() {
+            message.clone()
+        } else if self.failure.failed_write().is_some() {
+            let names = quoted(self.paths.iter());
+            format!("the server fails each time that one write has {names}: {message}")
+        } else {
+            format!("`{subject}` conflicts with {others}, although each passes alone: {message}")
+        };
+        let failure = Failure {
+            message,
+            combination: if others.is_empty() {
+                Vec::new()
+            } else {
+                self.paths.clone()
+            },
+            ..*self.failure.clone()
+        };
+        Box::new(failure).of(subject)
+    }
+}
+
+fn quoted<'p>(paths: impl Iterator<Item = &'p String>) -> String {
+    let names: Vec<String> = paths.map(|path| format!("`{path}`")).collect();
+    names.join(", ")
 }
 
 impl Outcome {
@@ -80,28 +109,43 @@ impl Outcome {
         self.unexplained_groups().any(|group| !group.is_invalid())
     }
 
-    /// Names the conflicting parts of each such group: in a failure, or in a note if the server rejects them together.
+    /// Keeps each such group for the end of the test, which looks for its smallest failing part.
     pub fn blame_failed_groups(&mut self) {
-        for group in Vec::from_iter(self.unexplained_groups().cloned()) {
-            let (own, others) = group.parts();
-            let message = &group.failure.message;
-            if group.is_invalid() {
-                self.note(format!("`{own}` is not accepted together with {others}, although each part is: {message}"));
-                continue;
+        let unexplained: Vec<FailedGroup> = self.unexplained_groups().cloned().collect();
+        self.add_conflicting_groups(unexplained);
+    }
+
+    pub(super) fn add_conflicting_groups(&mut self, groups: Vec<FailedGroup>) {
+        for group in groups {
+            let mut known = self.conflicting_groups.iter();
+            if !known.any(|other| other.step == group.step && other.paths == group.paths) {
+                self.conflicting_groups.push(group);
             }
-            let failure = Failure {
-                message: format!(
-                    "`{own}` conflicts with {others}, although each part passes alone: {message}"
-                ),
-                ..*group.failure.clone()
-            };
-            self.joint_failures
-                .push(((group.step, own.to_owned()), Box::new(failure).of(own)));
         }
     }
 
-    /// Turns the joint failures into cells.
+    /// Whether a failure waits for [`Self::record_joint_failures`].
+    pub fn has_joint_failures(&self) -> bool {
+        !self.joint_failures.is_empty()
+            || self
+                .conflicting_groups
+                .iter()
+                .any(|group| !group.is_invalid())
+    }
+
+    /// Turns the joint failures into cells. A combination that the server only refuses becomes a note.
     pub fn record_joint_failures(&mut self) {
+        for group in std::mem::take(&mut self.conflicting_groups) {
+            if group.is_invalid() {
+                self.note(group.note());
+            } else {
+                self.record(
+                    group.step,
+                    group.subject(),
+                    Cell::Failed(group.joint_failure()),
+                );
+            }
+        }
         for ((step, path), failure) in std::mem::take(&mut self.joint_failures) {
             self.record(step, &path, Cell::Failed(failure));
         }

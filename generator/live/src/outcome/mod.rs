@@ -183,6 +183,8 @@ pub struct Outcome {
     pub cascades: BTreeSet<(String, String)>,
     /// Every write that has failed, also those whose arguments were then tried in smaller groups.
     pub failed_groups: Vec<FailedGroup>,
+    /// Those of them whose parts all pass. They count only at the end of the test, like `joint_failures`.
+    pub conflicting_groups: Vec<FailedGroup>,
     /// The failures that need several arguments, or a parent with its child. The short lifecycle of a trial cannot repeat
     /// them, so they become cells only at the end of the test.
     pub joint_failures: Vec<(Key, Box<Failure>)>,

@@ -9,7 +9,7 @@
 //! | What is the first object called, and configured with? | `names`, `values` |
 //! | Which values does an argument get afterwards? | `probes`, `generated` |
 //! | Which values are valid? | `validators`, `constraints` |
-//! | Which arguments refer to other objects? | `references`, `nested`, `pairs` |
+//! | Which arguments refer to other objects? | `references`, `nested`, `pairs`; `parents` if none is known |
 //! | Which reference satisfies an `exactly_one` or `at_least_one`? | `alternatives` |
 //! | Could a made-up value affect somebody else's object? | `risk`, `ids`, `scopes`, `possible_keys` |
 //! | Which values may have made an object undeletable? | `suspects` |
@@ -24,6 +24,7 @@ mod memo;
 mod names;
 mod nested;
 mod pairs;
+mod parents;
 mod permitted;
 mod planner;
 mod possible_keys;
@@ -41,7 +42,7 @@ pub use memo::Memo;
 pub use names::{STYLES, TOKEN_LENGTH, name_attribute, random_letters, renamed};
 pub(crate) use permitted::{Listed, Permitted};
 pub use planner::{Learned, Planner};
-pub use possible_keys::{NEEDS_FREE_VALUE, SAMPLE_MARKER, known_default};
+pub use possible_keys::{NEEDS_FREE_VALUE, SAMPLE_MARKER, known_default, nested_keywords};
 pub use probes::{
     Class, DEEPEST, NEEDS_ALWAYS, NEEDS_SECOND_VALUE, NEEDS_VALUE, Probe, candidates, unsorted,
 };
@@ -378,15 +379,7 @@ impl TestPlan {
                 "`{name}` in the `--overrides` file names no resource; `gen model` lists them"
             )),
             None if let Some(why) = self.why_excluded(is_searched) => Some(why),
-            None => self.missing_parent().map(|name| {
-                let untried = self.untried.get(name).map(|why| format!(" ({why})"));
-                format!(
-                    "no resource supplies `{name}`{}; give it under `resources.{}.create` in \
-                    the `--overrides` file",
-                    untried.unwrap_or_default(),
-                    self.type_name
-                )
-            }),
+            None => self.why_parent_is_missing(),
         }
     }
 
@@ -407,24 +400,6 @@ impl TestPlan {
         let all = placeholders(&text).filter(|one| one.starts_with(prefix) && one.contains('.'));
         all.map(|one| format!("{{{one}}}"))
             .find(|one| !self.references.contains_key(one))
-    }
-
-    /// A path parameter of the create without a value. An example would address somebody else's object.
-    fn missing_parent(&self) -> Option<&String> {
-        let mut parameters = self.resource.operations.create.path_parameters.values();
-        parameters.find(|name| {
-            let is_fixed = self.attribute(name).is_none_or(|one| {
-                one.default.is_some()
-                    || one.presence == Presence::Constant
-                    || choices(one).is_some()
-            });
-            !is_fixed
-                && Some(*name) != self.name.as_ref()
-                && Some(name.as_str()) != own_parameter(&self.resource)
-                && !self.references.contains_key(*name)
-                && !self.provided.contains(*name)
-                && !self.is_overridden(name)
-        })
     }
 }
 

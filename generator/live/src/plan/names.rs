@@ -3,10 +3,14 @@
 
 use super::validators::{choices, fits};
 use super::{Reference, arguments, is_in_create_path, own_parameter};
+use crate::marks;
 use gen_model::model::{Attribute, Kind, Presence, Resource, Sent, Validator};
 use std::collections::BTreeMap;
 use std::hash::{BuildHasher, RandomState};
 use tfsdk_conventions::id;
+
+/// No word appears among them by chance.
+const CONSONANTS: &[u8] = b"bcdfghjkmnpqrstvwxz";
 
 /// The length of the run's token, which keeps names short enough for most APIs.
 pub const TOKEN_LENGTH: usize = 6;
@@ -23,10 +27,8 @@ pub const STYLES: [&str; 7] = [
 ];
 
 pub fn random_letters(count: usize) -> String {
-    // Consonants only, so that no word appears by chance.
-    const LETTERS: &[u8] = b"bcdfghjkmnpqrstvwxz";
     let letter =
-        |index| LETTERS[RandomState::new().hash_one(index) as usize % LETTERS.len()] as char;
+        |index| CONSONANTS[RandomState::new().hash_one(index) as usize % CONSONANTS.len()] as char;
     (0..count).map(letter).collect()
 }
 
@@ -127,20 +129,32 @@ pub fn with_marker_inserted(marker: &str, sample: &str) -> Vec<String> {
         .collect()
 }
 
-/// `sample` with random letters and digits wherever the validators allow, for names too strict for a marker.
-pub fn scrambled(attribute: &Attribute, sample: &str) -> String {
+/// `sample` with other letters and digits wherever the validators allow, for values too strict for a marker. The marker
+/// chooses them, so that two objects differ, and no result depends on chance.
+pub fn scrambled(attribute: &Attribute, sample: &str, marker: &str) -> String {
+    const ATTEMPTS: usize = 8;
     let mut text: Vec<char> = sample.chars().collect();
-    for (index, letter) in random_letters(text.len()).chars().enumerate() {
-        let before = text[index];
-        text[index] = match before {
-            'a'..='z' => letter,
-            'A'..='Z' => letter.to_ascii_uppercase(),
-            '0'..='9' => char::from(b'1' + letter as u8 % 9),
-            other => other,
+    for position in 0..text.len() {
+        let original = text[position];
+        let alphabet: &[u8] = match original {
+            'a'..='z' | 'A'..='Z' => CONSONANTS,
+            '0'..='9' => b"123456789",
+            _ => continue,
         };
-        if !fits(attribute, &text.iter().collect::<String>()) {
-            text[index] = before;
-        }
+        let mut candidates = (0..ATTEMPTS).map(|attempt| {
+            let subject = format!("{} {position} {attempt}", attribute.wire);
+            let chosen = char::from(alphabet[marks::index(marker, &subject, alphabet.len())]);
+            if original.is_ascii_uppercase() {
+                chosen.to_ascii_uppercase()
+            } else {
+                chosen
+            }
+        });
+        let valid = candidates.find(|candidate| {
+            text[position] = *candidate;
+            fits(attribute, &text.iter().collect::<String>())
+        });
+        text[position] = valid.unwrap_or(original);
     }
     text.into_iter().collect()
 }

@@ -87,19 +87,6 @@ impl<'a> Planner<'a> {
         types
     }
 
-    /// Whether the type, or one that it needs, is untested on purpose or for a reason that no value would end.
-    pub fn is_left_out(&self, type_name: &str) -> bool {
-        let needed = self
-            .with_needed_types(vec![type_name.to_owned()])
-            .into_iter();
-        needed.filter_map(|name| self.test_plan(&name)).any(|plan| {
-            plan.overrides["skip"].is_string()
-                || plan
-                    .why_excluded(self.searched.contains(&plan.type_name))
-                    .is_some()
-        })
-    }
-
     /// `target_name` is that of a resource type, or of a form.
     fn build(&self, target_name: &str) -> Option<TestPlan> {
         let type_name = &self.rules.type_of(self.model, target_name);

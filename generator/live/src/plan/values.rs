@@ -293,7 +293,7 @@ impl Sampler<'_> {
         match attribute.filter(|_| !is_shaped || !sample.to_lowercase().contains(self.marker)) {
             Some(attribute) => {
                 names::unique(attribute, self.marker, self.adjustments.style, sample)
-                    .unwrap_or_else(|| names::scrambled(attribute, sample))
+                    .unwrap_or_else(|| names::scrambled(attribute, sample, self.marker))
             }
             None => sample.to_owned(),
         }

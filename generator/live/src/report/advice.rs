@@ -4,11 +4,14 @@ use super::ResourceReport;
 use super::resource::Writer;
 use crate::body;
 use crate::forecast::{
-    SKIP_VARIANT, is_other_variant, rule_line, type_pattern, typed_by, values_for,
+    FLAG_VALUES, SKIP_VARIANT, is_other_variant, rule_line, type_pattern, typed_by, values_for,
 };
 use crate::outcome::{Cell, Step};
 use crate::plan::{Planner, TestPlan};
 use std::collections::{BTreeMap, BTreeSet};
+
+/// The keys of the rule that lets a create have a value of another object.
+pub(super) const SHARED: &str = "shared: true";
 
 /// What the overrides lack for one type. Types are named without the provider's prefix.
 #[derive(Debug, Default)]
@@ -27,18 +30,19 @@ impl Writer<'_> {
             return advice;
         };
         for target in targets {
-            for path in self
-                .context
-                .obstacle(target)
-                .into_iter()
-                .flat_map(|obstacle| obstacle.arguments)
-            {
-                let Some(keys) = self.source_keys(target, &path) else {
-                    continue;
-                };
+            let Some(obstacle) = self.context.obstacle(target) else {
+                continue;
+            };
+            let type_name = analysis.short(&target.type_name);
+            for path in obstacle.arguments {
+                if let Some(keys) = self.source_keys(target, &path) {
+                    advice.rules.push((type_name.to_owned(), path, keys));
+                }
+            }
+            if let Some(path) = obstacle.colliding.into_iter().next() {
                 advice
                     .rules
-                    .push((analysis.short(&target.type_name).to_owned(), path, keys));
+                    .push((type_name.to_owned(), path, SHARED.to_owned()));
             }
         }
         // Types that fail for the same argument then share one rule.
@@ -172,8 +176,27 @@ pub fn text(resources: &BTreeMap<String, ResourceReport>) -> String {
     if !types_by_rule.is_empty() {
         lines += "rules:\n";
     }
+    // Flags need nothing filled in, so those of the same types share one rule.
+    let mut flags_by_types = BTreeMap::<String, BTreeSet<String>>::new();
     for ((path, keys), types) in &types_by_rule {
-        lines += &format!("  - {}\n", rule_line(&type_pattern(types), path, keys));
+        let types = type_pattern(types);
+        let rule = rule_line(&types, path, keys);
+        match *keys {
+            FLAG_VALUES => {
+                flags_by_types
+                    .entry(types)
+                    .or_default()
+                    .insert((*path).to_owned());
+            }
+            SHARED => lines += &format!("  - {rule}  # only if objects may share the value\n"),
+            _ => lines += &format!("  - {rule}\n"),
+        }
+    }
+    for (types, flags) in &flags_by_types {
+        lines += &format!(
+            "  - {}\n",
+            rule_line(types, &type_pattern(flags), FLAG_VALUES)
+        );
     }
     if lines.is_empty() {
         return lines;

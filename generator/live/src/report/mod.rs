@@ -3,28 +3,32 @@
 //! | Question | Module |
 //! | --- | --- |
 //! | What is reported for one resource? | `resource` |
-//! | Which part of a long body is shown? | `excerpt` |
+//! | What is shown of a failure, and of a long body? | `presenter`, `excerpt` |
 //! | Where did the provider depart from its planned requests? | `adaptations` |
 //! | What do the crate's hooks mean for the result? | `hooks` |
 //! | Which findings do several resources share? | `causes` |
 //! | Which overrides would close the open checks? | `advice` |
-//! | What is announced during the run? | `verdicts` |
-//! | How is the report printed? | `text`, `junit` |
+//! | What is announced during the run? | `alerts`, `verdicts` |
+//! | How is the report printed? | `text`, `problem`, `junit` |
 //! | What has changed since an earlier run? | `record` |
 //! | What is kept of a failure for `gen report`? | `failures` |
 
 mod adaptations;
 mod advice;
+mod alerts;
 mod causes;
 mod excerpt;
 mod failures;
 mod hooks;
 mod junit;
+mod presenter;
+mod problem;
 mod record;
 mod resource;
 mod text;
 mod verdicts;
 
+pub use alerts::Alerts;
 pub use failures::{Evidence, Failures};
 pub use record::{Comparison, Record, RecordedCheck, RecordedVerdict, Summary, Waiver};
 pub use verdicts::{Save, Verdicts};
@@ -65,6 +69,9 @@ pub struct Report {
     /// What the fixes change for the users of the generated crate.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub changes: Vec<gen_lower::evolve::Change>,
+    /// The file whose rules have waived checks.
+    #[serde(skip)]
+    pub overrides_file: Option<String>,
     /// The text of the log, if it was kept.
     #[serde(skip)]
     pub log: Option<String>,
@@ -184,13 +191,24 @@ pub struct Problem {
     /// For a failure of the whole object: the only argument that the server's error names.
     #[serde(skip)]
     blamed: Option<String>,
+    /// The arguments that fail only in one write, if there are several.
+    #[serde(skip)]
+    combination: Vec<String>,
     pub detail: String,
+    /// Whether `detail` only repeats the error in `response`.
+    #[serde(skip)]
+    is_rejection: bool,
+    /// `request` without its body.
+    #[serde(skip)]
+    operation: Option<String>,
     pub request: Option<String>,
     pub response: Option<String>,
     pub configuration: Option<String>,
     /// The argument's value in the request, and in the server's object.
     pub sent: Option<String>,
     pub stored: Option<String>,
+    #[serde(skip)]
+    differences: Vec<Difference>,
     /// Mapping entries with which the check has passed, and that were not written.
     pub suggestion: Vec<Entry>,
     /// Mapping entries that have not helped, each with the result of trying it as its evidence.
@@ -200,6 +218,14 @@ pub struct Problem {
     /// All requests of the step, with their responses.
     #[serde(skip)]
     pub traffic: Vec<String>,
+}
+
+/// A part of an argument's value that the server has stored differently.
+#[derive(Debug)]
+struct Difference {
+    path: String,
+    sent: String,
+    stored: String,
 }
 
 /// One line for the mapping, or under `actions` for an overlay.
@@ -227,6 +253,14 @@ impl ResourceReport {
             skipped: Some(context.server.mask(reason)),
             ..Self::default()
         }
+    }
+
+    /// How many checks the overrides accept or skip.
+    fn waived_checks(&self) -> usize {
+        let checks = self.arguments.values().flat_map(BTreeMap::values);
+        checks
+            .filter(|check| matches!(check, Check::Accepted(_)))
+            .count()
     }
 
     fn problems(&self) -> impl Iterator<Item = (Step, &Problem)> {

@@ -1,22 +1,18 @@
 //! Builds the live test's report of one resource from its *cells*, the results of each check of each argument.
 
-use super::excerpt::named_properties;
+use super::advice::SHARED;
+use super::presenter::Presenter;
 use super::{Check, Entry, Fault, Problem, ResourceReport, Status, Verdict};
 use crate::body;
 use crate::context::Context;
 use crate::fix::mapping::Fixer;
 use crate::fix::trials::Tested;
+use crate::forecast::rule_line;
 use crate::outcome::{Cause, Cell, Failure, Key, NO_ARGUMENT, Outcome, Step, attribute_of};
 use crate::plan::arguments;
-use crate::server::{Exchange, MASK};
 use crate::table::blame::named_arguments;
-use gen_lower::report::one_line;
-use serde_json::Value as Json;
 use std::collections::BTreeMap;
 
-const LONGEST_BODY: usize = 600;
-/// An error is shown whole, unless it is a page of its own.
-const LONGEST_ERROR: usize = 8000;
 const NO_UPDATE: &str =
     "no update was verified; give a value under `update` in the `--overrides` file";
 pub const STOPPED: &str = "the run stopped before its test had finished; run it again";
@@ -82,7 +78,7 @@ impl Writer<'_> {
                     report
                         .unverified
                         .entry(path.to_owned())
-                        .or_insert(self.without_markers(reason)),
+                        .or_insert(self.presenter().without_markers(reason)),
                 ),
                 None => drop(report.waived.insert(key.0, self.masked_line(reason))),
             }
@@ -263,11 +259,9 @@ impl Writer<'_> {
             (_, 400 | 409 | 422) if step == Step::Update => Fault::Values,
             (_, 404 | 405 | 501) => Fault::Document,
             (_, 500..) => Fault::Server,
+            _ if failure.failed_write().is_some() => Fault::Server,
             _ => Fault::Gen,
         };
-        let exchange = failure
-            .exchange()
-            .filter(|_| failure.cause != Cause::Parent);
         // Some servers respond to an invalid create with a 500.
         let may_be_invalid = step == Step::Create && status >= 500 && fault != Fault::Parent;
         let wants_value = fault == Fault::Values || may_be_invalid;
@@ -281,38 +275,25 @@ impl Writer<'_> {
             evidence: one.result.clone(),
             is_action: false,
         });
-        let value = |at: usize| {
-            let value = &failure.values.as_ref()?[at];
-            let is_hidden = (failure.attribute.split('.'))
-                .any(|name| self.context.server.is_hidden(name, value));
-            Some(if is_hidden {
-                MASK.to_owned()
-            } else {
-                self.shortened(&self.context.server.show(value), LONGEST_BODY)
-            })
-        };
         Problem {
-            cause: failure.cause,
             fault,
-            attribute: Some(failure.attribute.clone()).filter(|name| !name.is_empty()),
             blamed: self.blamed(failure),
-            detail: self.masked_line(&failure.message),
-            request: exchange.map(|one| self.request_of(failure, one)),
-            response: exchange.map(|one| self.response_of(failure, one)),
-            configuration: (!failure.config.is_null())
-                .then(|| self.with_body("", &failure.config, LONGEST_BODY)),
-            sent: value(0),
-            stored: value(1),
             suggestion: suggestion.iter().map(Entry::from).collect(),
             tried: tried.collect(),
             r#override: (wants_value && suggestion.is_empty())
                 .then(|| self.override_for(step, failure)),
-            traffic: failure
-                .traffic
-                .iter()
-                .flat_map(|one| [self.request(one), format!("  {}", self.response(one))])
-                .collect(),
+            ..self.presenter().problem(failure)
         }
+    }
+
+    fn presenter(&self) -> Presenter<'_> {
+        Presenter {
+            server: &self.context.server,
+        }
+    }
+
+    fn masked_line(&self, text: &str) -> String {
+        self.presenter().masked_line(text)
     }
 
     pub(super) fn blamed(&self, failure: &Failure) -> Option<String> {
@@ -328,8 +309,12 @@ impl Writer<'_> {
     }
 
     /// The entry to fill in in the overrides file. It names the arguments that the server's error names, or the object's
-    /// name if the create was not sent.
+    /// name if the create was not sent for another reason than a value of another object.
     fn override_for(&self, step: Step, failure: &Failure) -> String {
+        if let Some(path) = failure.colliding.first() {
+            let rule = rule_line(self.fixer.analysis.short(self.type_name), path, SHARED);
+            return format!("rules: [{rule}]");
+        }
         let planner = self.context.planner(&self.fixer.analysis);
         let mentioned = planner.test_plan(self.type_name).and_then(|test_plan| {
             let error = match (failure.rejection(), failure.cause) {
@@ -368,85 +353,5 @@ impl Writer<'_> {
         }
         let values = Vec::from_iter(names.iter().map(|name| format!("{name}: VALUE"))).join(", ");
         format!("resources: {{{}: {{{key}: {{{values}}}}}}}", self.type_name)
-    }
-
-    /// The line with `{unique}` for each marker, so that types which fail alike have the same reason.
-    fn without_markers(&self, text: &str) -> String {
-        let line = self.masked_line(text);
-        let parts = line.split(&self.context.server.token).enumerate();
-        let parts = parts
-            .map(|(at, part)| part.trim_start_matches(|c: char| at > 0 && c.is_ascii_lowercase()));
-        Vec::from_iter(parts).join("{unique}")
-    }
-
-    fn masked_line(&self, text: &str) -> String {
-        one_line(&self.context.server.mask(text))
-    }
-
-    fn request_of(&self, failure: &Failure, exchange: &Exchange) -> String {
-        let line = self.context.server.show_request(exchange);
-        self.excerpt(&line, &exchange.sent, failure)
-            .unwrap_or_else(|| self.request(exchange))
-    }
-
-    fn response_of(&self, failure: &Failure, exchange: &Exchange) -> String {
-        if exchange.is_success()
-            && let Some(excerpt) =
-                self.excerpt(&exchange.status.to_string(), &exchange.body, failure)
-        {
-            return excerpt;
-        }
-        self.response(exchange)
-    }
-
-    /// Of a body that is too long to show, the properties that the failure's attribute or message names. A failure of
-    /// the whole object is about all configured ones.
-    fn excerpt(&self, start: &str, body: &Json, failure: &Failure) -> Option<String> {
-        // Secrets are masked first, because the other properties may be what marks a value as one.
-        let masked = self.context.server.show(body);
-        if masked.len() <= LONGEST_BODY {
-            return None;
-        }
-        let mut names = match failure.config.as_object() {
-            Some(config) if failure.attribute.is_empty() => {
-                Vec::from_iter(config.keys().map(|name| body::normalised(name)))
-            }
-            _ => Vec::from_iter(failure.attribute.split('.').map(body::normalised)),
-        };
-        names.extend(body::words(&failure.message.as_str().into()));
-        let excerpt = named_properties(&serde_json::from_str(&masked).ok()?, &names)?;
-        let text = self.shortened(&format!("{start} {excerpt}"), LONGEST_BODY);
-        Some(format!("{text} (excerpt)"))
-    }
-
-    fn request(&self, exchange: &Exchange) -> String {
-        let line = self.context.server.show_request(exchange);
-        self.with_body(&line, &exchange.sent, LONGEST_BODY)
-    }
-
-    fn response(&self, exchange: &Exchange) -> String {
-        let limit = if exchange.is_success() {
-            LONGEST_BODY
-        } else {
-            LONGEST_ERROR
-        };
-        self.with_body(&exchange.status.to_string(), &exchange.body, limit)
-    }
-
-    fn with_body(&self, start: &str, body: &Json, limit: usize) -> String {
-        let body = if body.is_null() {
-            String::new()
-        } else {
-            self.context.server.show(body)
-        };
-        self.shortened(&format!("{start} {body}"), limit)
-    }
-
-    fn shortened(&self, text: &str, limit: usize) -> String {
-        let text = self.masked_line(text.trim());
-        match text.char_indices().nth(limit) {
-            Some((end, _)) => format!("{}…", &text[..end]),
-            None => text,
-        }
     }
 }

@@ -1,6 +1,7 @@
 //! Prints the live test's report for a terminal.
 
 use super::causes::Causes;
+use super::problem::commented;
 use super::{Check, Fault, Problem, Report, ResourceReport, Status, Verdict};
 use crate::draft::OVERLAY;
 use crate::outcome::Step;
@@ -8,6 +9,8 @@ use gen_model::diagnostic::harmless;
 use std::collections::{BTreeMap, BTreeSet};
 
 const LONGEST_VERDICT: usize = 240;
+/// Further failures of one type that have no remedy get only their first line.
+const MOST_WITH_EVIDENCE: usize = 3;
 /// A longer table lacks the resources that have passed.
 const MOST_ROWS: usize = 10;
 
@@ -19,17 +22,13 @@ impl Report {
         if !self.resources.is_empty() {
             text += &self.table(verbose);
         }
+        text += &self.skipped_types();
         let mut explained = Vec::new();
         for (name, resource) in &self.resources {
             let lines = details(name, resource, &causes, &mut explained, verbose);
             if !lines.is_empty() && !resource.needs_crate.resource {
-                text += &format!(
-                    "\n{name}\n{}",
-                    lines
-                        .iter()
-                        .map(|line| format!("  {line}\n"))
-                        .collect::<String>()
-                );
+                text += &format!("\n{name}\n");
+                text.extend(lines.iter().map(|line| format!("  {line}\n")));
             }
         }
         let (actions, entries): (Vec<_>, Vec<_>) = self.fixes.iter().partition(|one| one.is_action);
@@ -80,6 +79,23 @@ impl Report {
         harmless(&text)
     }
 
+    /// Each reason once, below the types that have it.
+    fn skipped_types(&self) -> String {
+        let mut by_reason = BTreeMap::<&str, Vec<&str>>::new();
+        for (name, resource) in &self.resources {
+            if let Some(reason) = &resource.skipped
+                && resource.verdict == Status::Skipped
+                && !resource.needs_crate.resource
+            {
+                by_reason.entry(reason).or_default().push(name);
+            }
+        }
+        let groups = by_reason.into_iter();
+        groups
+            .map(|(reason, names)| format!("\n{}\n  skipped: {reason}\n", names.join(", ")))
+            .collect()
+    }
+
     /// A line for each create, or a count of the rest if many have the same reason.
     fn unresolved_lines(&self, verbose: bool) -> String {
         let mut by_reason = BTreeMap::<&str, Vec<&str>>::new();
@@ -120,44 +136,52 @@ impl Report {
         let all = self.count_checks(|one| !matches!(one, Check::NotApplicable(_)));
         let untried = self.count_checks(|one| matches!(one, Check::NotTried(_)));
         let accepted = self.count_checks(|one| matches!(one, Check::Accepted(_)));
-        let open = self.incomplete() + self.skipped;
-        let lines = [
-            (accepted > 0).then(|| format!("accepted untested or failing, as the overrides ask: {accepted} of {all} checks\n")),
-            (untried > 0)
-                .then(|| format!("not proven: {untried} of {all} checks were not tried\n")),
-            (open > 0).then(|| {
-                format!(
-                    "not proven: {open} of {} resources may still be broken\n",
-                    self.resources.len()
-                )
-            }),
-        ];
-        lines.into_iter().flatten().collect()
+        let mut text = String::new();
+        if accepted > 0 {
+            let verb = if accepted == 1 {
+                "check is"
+            } else {
+                "checks are"
+            };
+            let file = self.overrides_file.as_deref().unwrap_or("the overrides");
+            text += &format!("{accepted} {verb} waived in {file}\n");
+        }
+        if untried > 0 {
+            text += &format!("not proven: {untried} of {all} checks were not tried\n");
+        }
+        text
     }
 
+    /// One row for each type, with its failed steps, or with `verbose` with the result of each step.
     fn table(&self, verbose: bool) -> String {
         let has_passed_rows = verbose || self.resources.len() <= MOST_ROWS;
-        let shown = self.resources.iter().filter(|(_, resource)| {
-            !resource.needs_crate.resource
-                && (has_passed_rows || resource.verdict != Status::Passed)
-        });
-        if !has_passed_rows && shown.clone().next().is_none() {
+        let has_failures = self.count(Status::Failed) > 0;
+        let mut titles = vec!["resource".to_owned()];
+        if verbose {
+            titles.extend(Step::ALL.map(|step| step.to_string()));
+        } else if has_failures {
+            titles.push("failures".to_owned());
+        }
+        titles.push("verdict".to_owned());
+        let mut rows = vec![titles];
+        for (name, resource) in &self.resources {
+            let is_plain_pass = resource.verdict == Status::Passed && resource.waived_checks() == 0;
+            if resource.needs_crate.resource || (is_plain_pass && !has_passed_rows) {
+                continue;
+            }
+            let mut row = vec![name.clone()];
+            if verbose {
+                row.extend(Step::ALL.map(|step| resource.step_result(step).to_owned()));
+            } else if has_failures {
+                row.push(resource.failed_steps().unwrap_or_else(|| "-".to_owned()));
+            }
+            row.push(resource.verdict_text());
+            rows.push(row);
+        }
+        if rows.len() == 1 {
             return String::new();
         }
-        let rows = shown.map(|(name, resource)| {
-            let cells = Step::ALL.map(|step| match resource.steps.get(&step) {
-                Some(Verdict::Passed) => "ok",
-                Some(Verdict::NotApplicable(_)) => "n/a",
-                Some(Verdict::Failed(_)) => "FAIL",
-                None => "-",
-            });
-            [&[name.as_str()], &cells[..], &[resource.verdict.word()]].concat()
-        });
-        let titles = format!(
-            "resource {} verdict",
-            Step::ALL.map(|step| step.to_string()).join(" ")
-        );
-        table(&titles, rows.collect()).join("\n") + "\n"
+        table(&rows).join("\n") + "\n"
     }
 }
 
@@ -173,86 +197,123 @@ impl Status {
 }
 
 impl ResourceReport {
-    /// The remedy or the evidence of its first failure, or why it is incomplete, unless another resource has shown the same.
-    pub(super) fn first_evidence(&self, causes: &Causes) -> Vec<String> {
-        if self.verdict == Status::Incomplete {
-            return untried(self, causes).into_iter().take(1).collect();
+    fn step_result(&self, step: Step) -> &'static str {
+        match self.steps.get(&step) {
+            Some(Verdict::Passed) => "ok",
+            Some(Verdict::NotApplicable(_)) => "n/a",
+            Some(Verdict::Failed(_)) => "FAIL",
+            None => "-",
         }
-        let mut problems = self.problems().map(|(_, problem)| problem);
-        let first = problems.find(|one| one.fault != Fault::Parent && !causes.is_shared(one));
-        first
-            .map(|problem| problem.lines(false, false))
-            .unwrap_or_default()
     }
 
-    /// The verdict and its first reason, for the user to act on while the run goes on.
-    pub(super) fn verdict_line(&self, type_name: &str) -> String {
-        let reason = if let Some((step, problem)) = self.problems().next() {
-            format!(": {step}: {}", problem.detail)
-        } else if let Some(reason) = &self.skipped {
-            format!(": {reason}")
-        } else if self.quick {
-            ": a basic create, import, update and destroy works".to_owned()
-        } else if self.verdict == Status::Incomplete {
-            let untried = self.arguments.iter().filter(|(_, checks)| {
-                checks
-                    .values()
-                    .any(|check| matches!(check, Check::NotTried(_)))
-            });
-            let arguments = untried.map(|(path, _)| format!("`{path}`"));
-            let open = arguments.chain(self.waived.keys().map(Step::to_string));
-            format!(": not fully tested: {}", Vec::from_iter(open).join(", "))
-        } else {
-            String::new()
+    fn failed_steps(&self) -> Option<String> {
+        let mut steps: Vec<String> = self.problems().map(|(step, _)| step.to_string()).collect();
+        steps.dedup();
+        (!steps.is_empty()).then(|| steps.join(", "))
+    }
+
+    /// `passed`, or `passed with 2 waived checks`.
+    fn verdict_text(&self) -> String {
+        let word = self.verdict.word();
+        match self.waived_checks() {
+            _ if matches!(self.verdict, Status::Failed | Status::Skipped) => word.to_owned(),
+            0 => word.to_owned(),
+            1 => format!("{word} with 1 waived check"),
+            count => format!("{word} with {count} waived checks"),
+        }
+    }
+
+    /// Why it is incomplete, unless another resource has shown the same.
+    pub(super) fn first_gap(&self, causes: &Causes) -> Option<String> {
+        if self.verdict != Status::Incomplete {
+            return None;
+        }
+        let first = untried(self, causes).into_iter().next()?;
+        Some(shortened(&first, LONGEST_VERDICT))
+    }
+
+    /// The verdict and its first reason, for the user to act on while the run goes on. `has_alert` is whether a failure has
+    /// been printed with its evidence.
+    pub(super) fn verdict_line(&self, type_name: &str, has_alert: bool) -> String {
+        let reason = match (self.problems().next(), &self.skipped) {
+            (Some(_), _) if has_alert => self.failed_steps(),
+            (Some((step, problem)), _) => Some(format!("{step}: {}", problem.detail)),
+            (None, Some(reason)) => Some(reason.clone()),
+            _ if self.quick => Some("a basic create, import, update and destroy works".to_owned()),
+            _ if self.verdict == Status::Incomplete => Some(format!(
+                "not fully tested: {}",
+                self.open_subjects().join(", ")
+            )),
+            _ if has_alert => Some("the failure has not recurred".to_owned()),
+            _ => None,
         };
-        let line = format!(
-            "{type_name}: {} ({} requests){reason}",
-            self.verdict.word(),
+        let verdict = format!(
+            "{type_name}: {} ({} requests)",
+            self.verdict_text(),
             self.requests
         );
-        match line.char_indices().nth(LONGEST_VERDICT) {
-            Some((end, _)) => format!("{}…", &line[..end]),
-            None => line,
+        match reason {
+            Some(reason) => shortened(&format!("{verdict}: {reason}"), LONGEST_VERDICT),
+            None => verdict,
         }
+    }
+
+    /// The arguments and steps with an untried check.
+    fn open_subjects(&self) -> Vec<String> {
+        let untried = self.arguments.iter().filter(|(_, checks)| {
+            checks
+                .values()
+                .any(|check| matches!(check, Check::NotTried(_)))
+        });
+        let arguments = untried.map(|(path, _)| format!("`{path}`"));
+        arguments
+            .chain(self.waived.keys().map(Step::to_string))
+            .collect()
     }
 }
 
-fn table(titles: &str, rows: Vec<Vec<&str>>) -> Vec<String> {
-    let rows = [vec![Vec::from_iter(titles.split(' '))], rows].concat();
-    let width = |column: usize| rows.iter().map(|row| row[column].len()).max().unwrap_or(0);
-    let line = |row: &Vec<&str>| {
-        let cells = row
-            .iter()
-            .enumerate()
-            .map(|(column, cell)| format!("{cell:0$}  ", width(column)));
-        String::from_iter(cells).trim_end().to_owned()
+pub(super) fn shortened(text: &str, limit: usize) -> String {
+    match text.char_indices().nth(limit) {
+        Some((end, _)) => format!("{}…", &text[..end]),
+        None => text.to_owned(),
+    }
+}
+
+/// Aligns the cells of `rows`, the first of which has the titles.
+pub(super) fn table<S: AsRef<str>>(rows: &[Vec<S>]) -> Vec<String> {
+    let width = |column: usize| {
+        let lengths = rows.iter().map(|row| row[column].as_ref().chars().count());
+        lengths.max().unwrap_or(0)
+    };
+    let line = |row: &Vec<S>| {
+        let cells = row.iter().enumerate();
+        let padded = cells.map(|(column, cell)| format!("{:1$}  ", cell.as_ref(), width(column)));
+        padded.collect::<String>().trim_end().to_owned()
     };
     rows.iter().map(line).collect()
 }
 
-fn arguments(resource: &ResourceReport, verbose: bool) -> Vec<String> {
-    let shown = resource.arguments.iter().filter(|(_, checks)| {
-        verbose || checks.values().any(|one| matches!(one, Check::Failed(_)))
-    });
-    let rows = Vec::from_iter(shown.map(|(path, checks)| {
+/// The result of each check of each argument.
+fn arguments(resource: &ResourceReport) -> Vec<String> {
+    if resource.arguments.is_empty() {
+        return Vec::new();
+    }
+    let steps = Step::CHECKS.map(|step| step.to_string());
+    let titles = ["argument"]
+        .into_iter()
+        .chain(steps.iter().map(String::as_str));
+    let mut rows: Vec<Vec<&str>> = vec![titles.collect()];
+    for (path, checks) in &resource.arguments {
         let cells = Step::CHECKS.map(|step| match checks.get(&step) {
             Some(Check::Proven) => "ok",
             Some(Check::Failed(_)) => "FAIL",
             Some(Check::NotTried(_)) => "untried",
-            Some(Check::Accepted(_)) => "accepted",
+            Some(Check::Accepted(_)) => "waived",
             Some(Check::NotApplicable(_)) | None => "n/a",
         });
-        [&[path.as_str()], &cells[..]].concat()
-    }));
-    let titles = format!(
-        "argument {}",
-        Step::CHECKS.map(|step| step.to_string()).join(" ")
-    );
-    if rows.is_empty() {
-        Vec::new()
-    } else {
-        table(&titles, rows)
+        rows.push([&[path.as_str()], &cells[..]].concat());
     }
+    table(&rows)
 }
 
 /// `explained` has the faults whose remedy the report has given.
@@ -263,12 +324,11 @@ fn details(
     explained: &mut Vec<Fault>,
     verbose: bool,
 ) -> Vec<String> {
-    let skipped = resource
-        .skipped
-        .iter()
-        .filter(|_| resource.verdict == Status::Skipped);
-    let mut lines = Vec::from_iter(skipped.map(|why| format!("skipped: {why}")));
-    lines.extend(arguments(resource, verbose));
+    let mut lines = if verbose {
+        arguments(resource)
+    } else {
+        Vec::new()
+    };
     lines.extend(faults(type_name, resource, causes, explained, verbose));
     if verbose {
         lines.extend(super::adaptations::lines(resource));
@@ -326,14 +386,17 @@ fn faults(
         }
     }
     let (mut lines, mut shown) = (Vec::new(), BTreeSet::new());
+    let mut without_remedy = 0;
     for (steps, problem) in &mut faults {
         steps.dedup();
-        lines.push(format!(
-            "{}: {}: {}",
-            steps.join(", "),
-            problem.cause,
-            problem.detail
-        ));
+        without_remedy += usize::from(problem.suggestion.is_empty());
+        let steps = steps.join(", ");
+        if !verbose && problem.suggestion.is_empty() && without_remedy > MOST_WITH_EVIDENCE {
+            let detail = shortened(&problem.detail, LONGEST_VERDICT);
+            lines.push(format!("{steps}: {}: {detail}", problem.cause));
+            continue;
+        }
+        lines.push(format!("{steps}: {}", problem.headline(verbose)));
         if let Some(first) = causes
             .shown_under(type_name, problem)
             .filter(|_| !verbose && problem.suggestion.is_empty())
@@ -345,15 +408,20 @@ fn faults(
         }
         let mut own = problem.lines(verbose, !explained.contains(&problem.fault));
         explained.extend(problem.suggestion.is_empty().then_some(problem.fault));
-        own.retain(|line| shown.insert(line.clone()) || verbose);
+        // The titles of a table are the only line that starts with a space.
+        own.retain(|line| shown.insert(line.clone()) || verbose || line.starts_with(' '));
         own.extend(problem.traffic.iter().filter(|_| verbose).cloned());
         lines.extend(own.iter().map(|line| format!("  {line}")));
     }
-    if faults
-        .iter()
-        .any(|(_, one)| one.fault != Fault::Parent && one.suggestion.is_empty())
-        && !resource.unused.is_empty()
-    {
+    if !verbose && without_remedy > MOST_WITH_EVIDENCE {
+        lines.push("`--verbose` shows the evidence of each".to_owned());
+    }
+    let may_need_other_operation = |problem: &Problem| {
+        let is_about_values = matches!(problem.fault, Fault::Parent | Fault::Values);
+        problem.suggestion.is_empty() && (verbose || !is_about_values)
+    };
+    let mut problems = faults.iter().map(|(_, problem)| *problem);
+    if problems.any(may_need_other_operation) && !resource.unused.is_empty() {
         lines.push(format!(
             "related operations that no resource uses: {}",
             resource.unused.join(", ")
@@ -390,6 +458,9 @@ fn untried(resource: &ResourceReport, causes: &Causes) -> Vec<String> {
             }
             () if resource.unreturned.contains(path) && open.is_empty() => continue,
             () if causes.has_unverified(path, reason) => continue,
+            () if open.contains(&Step::Create) && open.contains(&Step::Update) => {
+                format!("`{path}`")
+            }
             () if checks.clone().any(|(_, one)| matches!(one, Check::Proven)) => {
                 let open = Vec::from_iter(open.iter().map(Step::to_string));
                 format!("`{path}` ({})", open.join(", "))
@@ -408,68 +479,4 @@ fn untried(resource: &ResourceReport, causes: &Causes) -> Vec<String> {
         .iter()
         .map(|(reason, names)| format!("left out: {}: {reason}", names.join(", ")));
     lines.chain(left_out).collect()
-}
-
-fn commented(line: &str, evidence: &str) -> String {
-    format!("{line}  # {evidence}")
-}
-
-impl Problem {
-    /// The remedy, or else the evidence that a person needs to find one.
-    pub(super) fn lines(&self, verbose: bool, with_help: bool) -> Vec<String> {
-        let (cause, help) = match self.fault {
-            Fault::Document => (
-                "the server differs from its OpenAPI document",
-                "correct the mapping, or the document with an overlay",
-            ),
-            Fault::Values => (
-                "the test needs other values",
-                "give them in the `--overrides` file",
-            ),
-            Fault::Server if self.r#override.is_some() => (
-                "the server failed, which some servers also do for a missing or invalid value",
-                "read its response, and give values in the `--overrides` file",
-            ),
-            Fault::Server => (
-                "the server denied the request, failed or was too slow",
-                "check the credentials and the server, then run again",
-            ),
-            Fault::Parent => (
-                "a resource that this one needs failed",
-                "correct that one first",
-            ),
-            Fault::Gen => (
-                "the test found no mapping line that fixes this",
-                "`gen explain RESOURCE` shows the resource's settings, and how to change them",
-            ),
-        };
-        let fault = if with_help {
-            format!("{cause}; {help}")
-        } else {
-            cause.to_owned()
-        };
-        let evidence = [
-            ("config:", self.configuration.clone()),
-            ("request:", self.request.clone()),
-            ("response:", self.response.clone()),
-            ("sent:", self.sent.clone()),
-            ("stored:", self.stored.clone()),
-            ("fault:", Some(fault)),
-            ("override:", self.r#override.clone()),
-        ];
-        let evidence = evidence
-            .into_iter()
-            .filter(|_| verbose || self.suggestion.is_empty());
-        let remedies = self
-            .suggestion
-            .iter()
-            .map(|one| ("mapping:", Some(commented(&one.line, &one.evidence))));
-        let tried = self.tried.iter().map(|one| {
-            let result = format!("not kept: {}", one.evidence);
-            ("tried:", Some(commented(&one.line, &result)))
-        });
-        let all = evidence.chain(tried).chain(remedies);
-        all.filter_map(|(label, text)| Some(format!("{label:9} {}", text?)))
-            .collect()
-    }
 }

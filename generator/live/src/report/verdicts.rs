@@ -1,6 +1,8 @@
 //! Collects the verdicts of a live test, and hands each to the caller as soon as it is known.
 
+use super::alerts::Alerts;
 use super::causes::Causes;
+use super::presenter::Presenter;
 use super::resource::{STOPPED, Writer};
 use super::{Report, ResourceReport, Status};
 use crate::context::{Context, SHARED_BY};
@@ -9,7 +11,7 @@ use crate::fix::trials::Tested;
 use gen_model::model::Provider;
 use std::collections::BTreeMap;
 
-const MOST_WITHOUT_EVIDENCE: usize = 10;
+const MOST_WITHOUT_GAPS: usize = 10;
 
 pub type Save<'a> = &'a dyn Fn(&Report, &Provider) -> Result<(), String>;
 
@@ -17,7 +19,7 @@ pub struct Verdicts<'a> {
     context: &'a Context<'a>,
     /// How many tests the run has.
     total: usize,
-    announce: Option<&'a dyn Fn(&str)>,
+    alerts: &'a Alerts<'a>,
     save: Option<Save<'a>>,
     pub(super) resources: BTreeMap<String, ResourceReport>,
 }
@@ -26,13 +28,13 @@ impl<'a> Verdicts<'a> {
     pub fn new(
         context: &'a Context<'a>,
         total: usize,
-        announce: Option<&'a dyn Fn(&str)>,
+        alerts: &'a Alerts<'a>,
         save: Option<Save<'a>>,
     ) -> Self {
         Self {
             context,
             total,
-            announce,
+            alerts,
             save,
             resources: BTreeMap::new(),
         }
@@ -57,7 +59,10 @@ impl<'a> Verdicts<'a> {
             resource.verdict = Status::Skipped;
             resource.skipped = Some(STOPPED.to_owned());
         }
-        let line = resource.verdict_line(type_name);
+        if is_finished {
+            self.alert(type_name, &resource);
+        }
+        let line = resource.verdict_line(type_name, self.alerts.count(type_name) > 0);
         let mut report = Report::default();
         report.resources.insert(type_name.to_owned(), resource);
         report.note_hooks(&context.planner(&fixer.analysis), fixer);
@@ -72,10 +77,10 @@ impl<'a> Verdicts<'a> {
             self.announce(&format!("[{}/{}] {line}", self.resources.len(), self.total));
             let causes = Causes::of(&self.resources);
             // A short run's report follows soon enough.
-            if self.total > MOST_WITHOUT_EVIDENCE {
-                for line in self.resources[type_name].first_evidence(&causes) {
-                    self.announce(&format!("  {line}"));
-                }
+            if self.total > MOST_WITHOUT_GAPS
+                && let Some(gap) = self.resources[type_name].first_gap(&causes)
+            {
+                self.announce(&format!("  {gap}"));
             }
             for cause in causes.completed_by(type_name, SHARED_BY) {
                 self.announce(&format!("shared cause: {cause}"));
@@ -83,9 +88,20 @@ impl<'a> Verdicts<'a> {
         }
     }
 
+    /// Prints the first failure, unless the test has printed one. Under `--fix`, only the verdict says that it stays.
+    fn alert(&self, type_name: &str, resource: &ResourceReport) {
+        if let Some((step, problem)) = resource.problems().next()
+            && self.alerts.count(type_name) == 0
+        {
+            let server = &self.context.server;
+            self.alerts
+                .add(Presenter { server }, type_name, step, problem);
+        }
+    }
+
     /// Announces the end of the first pass, which `count` types have left without a verdict.
     pub fn announce_existing(&self, count: usize) {
-        if self.total > 1 && count > 0 && self.context.server.stopped().is_none() {
+        if self.total > MOST_WITHOUT_GAPS && count > 0 && self.context.server.stopped().is_none() {
             self.announce(&format!(
                 "creates are done; checking the arguments of {count} of {} resources",
                 self.total
@@ -106,14 +122,12 @@ impl<'a> Verdicts<'a> {
             .resource();
             self.announce(&format!(
                 "[will be retested alone] {}",
-                resource.verdict_line(type_name)
+                resource.verdict_line(type_name, self.alerts.count(type_name) > 0)
             ));
         }
     }
 
     fn announce(&self, line: &str) {
-        if let Some(announce) = self.announce {
-            announce(line);
-        }
+        self.alerts.announce(line);
     }
 }

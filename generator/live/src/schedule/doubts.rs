@@ -1,4 +1,4 @@
-//! Finds the checks that may have gone wrong because of the load, or because of another test's objects.
+//! Finds the checks that may have gone wrong because of the load or a server error, or because of another test's objects.
 
 use super::queue::Queue;
 use crate::body;
@@ -6,6 +6,7 @@ use crate::context::Context;
 use crate::fix::trials::Tested;
 use crate::outcome::{Cause, Failure, Key, Step};
 use serde_json::Value as Json;
+use tfsdk_rest::declaration::Method;
 
 /// The objects of earlier tests that existed when a test began.
 #[derive(Clone, Copy)]
@@ -34,7 +35,8 @@ impl<'s> Doubted<'s> {
         let beside_child = company.has_siblings || queue.ran_beside_child(type_name);
         let beside_parent = company.has_inherited || queue.ran_beside_parent(type_name);
         let failures = tested.outcome.failures().filter(|(key, failure)| {
-            !queue.ran_alone(type_name) && may_be_overloaded(failure)
+            is_single_server_failure(failure)
+                || !queue.ran_alone(type_name) && may_be_overloaded(failure)
                 || beside_child && may_be_disturbed(failure)
                 || beside_parent && failure.cause == Cause::Parent
                 || company.has_inherited && may_be_taken(&tested, key, failure)
@@ -57,6 +59,19 @@ impl<'s> Doubted<'s> {
 fn may_be_taken(tested: &Tested, key: &Key, failure: &Failure) -> bool {
     let is_about_target = tested.outcome.own_steps.get(&key.1) == Some(&Step::Reference);
     failure.cause == Cause::Rejected && (key.1.is_empty() || is_about_target)
+}
+
+/// Whether a request of the step has got no response or a server error, and the test has not sent it again.
+fn is_single_server_failure(failure: &Failure) -> bool {
+    let failed = failure
+        .traffic
+        .iter()
+        .filter(|sent| sent.is_server_failure());
+    // A rejected create or update has been repeated, unless the server returns 500 for invalid values.
+    let is_repeated = failure
+        .failed_write()
+        .is_some_and(|write| write.status == 500 && write.request.method != Method::Delete);
+    failed.count() == 1 && !is_repeated
 }
 
 fn may_be_overloaded(failure: &Failure) -> bool {

@@ -1,7 +1,8 @@
 //! Runs the live tests of the selected resources, several at a time, and announces each verdict when it is known.
 //!
 //! There are two passes. The first only creates and destroys each type, so that missing values show early; a type that
-//! fails there gets its verdict at once. The second has the checks of the others.
+//! fails there gets its verdict at once. The second has the checks of the others. The first pass of many types takes
+//! minutes, so such a run *opens* with both passes for a few small ones.
 //!
 //! `queue` decides which test may start. `doubts` checks a failure again alone, if the other tests may have caused it.
 
@@ -22,6 +23,8 @@ use std::collections::{BTreeMap, BTreeSet};
 
 /// A small run is quick anyway, and is spared the errors that some servers return for concurrent writes.
 const MOST_SERIAL_TESTS: usize = 10;
+/// The first pass of so many types ends soon enough.
+const MOST_WITHOUT_OPENING: usize = 15;
 const USUAL_JOBS: usize = 4;
 
 struct Schedule<'s, 'f> {
@@ -52,8 +55,12 @@ pub async fn run(
         slots: RefCell::new(slots.collect()),
         requests: RefCell::default(),
     };
-    let all = Vec::from_iter(&selection.tests);
-    let existing = schedule.run_pass(Pass::Existence, all, verdicts).await;
+    let opening = schedule.opening();
+    let mut others: Vec<&Test> = selection.tests.iter().collect();
+    others.retain(|test| !opening.contains(test));
+    let existing = schedule.run_pass(Pass::Existence, opening, verdicts).await;
+    schedule.run_pass(Pass::Checks, existing, verdicts).await;
+    let existing = schedule.run_pass(Pass::Existence, others, verdicts).await;
     verdicts.announce_existing(existing.len());
     schedule.run_pass(Pass::Checks, existing, verdicts).await;
     fixture::delete_spare(context).await;
@@ -69,6 +76,30 @@ fn slots(context: &Context, fixer: &Fixer, (type_name, created): &Test) -> BTree
 }
 
 impl<'s> Schedule<'s, '_> {
+    /// The quickest of the tests that create no other type: those that poll nothing and have the fewest attributes.
+    fn opening(&self) -> Vec<&'s Test> {
+        let tests = &self.selection.tests;
+        if tests.len() <= MOST_WITHOUT_OPENING {
+            return Vec::new();
+        }
+        let analysis = self.fixer.borrow().analysis.clone();
+        let cost = |(type_name, created): &Test| {
+            let resource = analysis.model.resources.get(type_name)?;
+            let polls = !resource.waiting.waits.is_empty();
+            (created.len() == 1).then_some((polls, resource.attributes.len()))
+        };
+        let mut small: Vec<&Test> = tests.iter().filter(|test| cost(test).is_some()).collect();
+        small.sort_by_key(|test| cost(test));
+        small.truncate(
+            self.context
+                .options
+                .jobs
+                .unwrap_or(USUAL_JOBS)
+                .min(USUAL_JOBS),
+        );
+        small
+    }
+
     /// Returns the tests that have no verdict yet.
     async fn run_pass(
         &self,
@@ -76,6 +107,9 @@ impl<'s> Schedule<'s, '_> {
         mut tests: Vec<&'s Test>,
         verdicts: &mut Verdicts<'_>,
     ) -> Vec<&'s Test> {
+        if tests.is_empty() {
+            return tests;
+        }
         let mut queue = self.queue(&tests);
         let mut tasks = FuturesUnordered::new();
         let (mut doubted, mut unfinished) = (Vec::new(), BTreeSet::new());

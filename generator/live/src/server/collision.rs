@@ -7,9 +7,9 @@
 //! create   {"type": "mail", "zone": 3}   sent: objects do share a `type`
 //! ```
 
-use super::possible_key::PossibleKey;
+use super::possible_key::{PossibleKey, Properties};
 use super::upserts::KeyEvidence;
-use crate::body::{self, covers, members};
+use crate::body::{self, covers};
 use crate::marks::has_mark;
 use serde_json::{Map, Value as Json};
 use std::collections::BTreeSet;
@@ -24,7 +24,7 @@ type KeyValue<'a> = (&'a PossibleKey, &'a Json);
 pub type KeyValues = Map<String, Json>;
 
 pub fn key_values(keys: &[PossibleKey], object: &Json) -> KeyValues {
-    let members = members(object);
+    let members = Properties::of(object);
     let value =
         |key: &PossibleKey| Some((key.attribute.clone(), key.value_among(&members)?.clone()));
     keys.iter().filter_map(value).collect()
@@ -192,6 +192,7 @@ impl<'a> Create<'a> {
             () if is_trusted => false,
             () if self.decides(key) && (key.is_variable || !self.has_unique_name) => true,
             () if key.is_overridden && self.rejects_duplicates => false,
+            () if key.is_nested() && key.is_variable => true,
             () => self.has_assigned_id && key.is_chosen && is_word,
         }
     }
@@ -216,6 +217,7 @@ impl<'a> Create<'a> {
         let is_doubtful = |key: &&PossibleKey| {
             key.is_variable
                 && !key.is_shared
+                && key.has_place_in(self.sent)
                 && !self.evidence.kept_defaults.contains(&key.attribute)
                 && key
                     .value(self.sent)
@@ -260,7 +262,7 @@ impl<'a> Create<'a> {
 
     /// The request's values, other than defaults. That of an enumeration counts in a documented upsert.
     fn values(&self) -> Vec<KeyValue<'a>> {
-        let sent = members(self.sent);
+        let sent = Properties::of(self.sent);
         let keys = self.keys.iter().filter(|key| !key.is_shared);
         let values = keys.filter_map(|key| Some((key, key.value_among(&sent)?)));
         let counts =
@@ -271,6 +273,9 @@ impl<'a> Create<'a> {
     /// Whether the argument is required. Optional ones decide if none is, and in a documented upsert.
     fn decides(&self, key: &PossibleKey) -> bool {
         let is_required = |key: &PossibleKey| key.is_required && key.value(self.sent).is_some();
+        if key.is_nested() {
+            return false;
+        }
         key.is_required || self.may_upsert || !self.keys.iter().any(is_required)
     }
 

@@ -37,6 +37,11 @@ impl Exchange {
         (200..300).contains(&self.status)
     }
 
+    /// Whether it has no response, or a server error that another attempt may not get.
+    pub fn is_server_failure(&self) -> bool {
+        matches!(self.status, 0 | 500 | 502..)
+    }
+
     pub fn is_write(&self) -> bool {
         self.request.method != Method::Get
     }

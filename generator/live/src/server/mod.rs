@@ -312,7 +312,9 @@ impl Server {
     }
 
     pub fn learn_secrets(&self, configuration: &Json) {
-        self.state().secrets.learn(configuration, &self.token);
+        self.state()
+            .secrets
+            .learn_configuration(configuration, &self.token);
     }
 
     /// Lets the report show these ids, although they may look like tokens.

@@ -2,8 +2,8 @@
 
 use super::keys;
 use crate::body::{self, Member, covers, members, normalised};
-use crate::plan::{TestPlan, choices, known_default};
-use gen_model::model::{Kind, Presence, Resource, Sent, Validator};
+use crate::plan::{TestPlan, choices, known_default, nested_keywords};
+use gen_model::model::{Attribute, Kind, Presence, Resource, Sent, Validator};
 use serde_json::Value as Json;
 use tfsdk_conventions::id;
 
@@ -12,6 +12,9 @@ pub struct PossibleKey {
     pub attribute: String,
     /// Normalised, in requests and in responses.
     properties: [String; 2],
+    /// The same of the object around it, unless it is at the top level.
+    parent: Option<[String; 2]>,
+    /// Whether it is required, and at the top level.
     pub(super) is_required: bool,
     /// Whether its name says that no two objects share a value.
     pub(super) is_identifier: bool,
@@ -36,41 +39,58 @@ pub struct PossibleKey {
 }
 
 impl PossibleKey {
+    /// The top-level arguments, and the keywords inside objects, such as `target.type`.
     pub fn all_of(resource: &Resource) -> Vec<Self> {
         let identity = keys::identity(resource);
-        let arguments = (resource.attributes.iter())
-            .filter(|(_, one)| one.presence != Presence::Computed && one.kind != Kind::Boolean);
-        let keys = arguments.map(|(name, one)| {
-            let returned = one.wire.rsplit('/').next().unwrap_or_default();
-            let sent = one.request_path().pop().unwrap_or_default();
-            let is_choice = one.presence == Presence::Constant
-                || (one.validators.iter()).any(|check| matches!(check, Validator::OneOf(_)));
-            let is_number = matches!(one.kind, Kind::Integer | Kind::Number);
-            let is_scalar = is_number || one.kind == Kind::String;
-            let has_choices = is_scalar && choices(one).is_some_and(|all| all.len() > 1);
-            let mut identifiers = id::OPAQUE
-                .iter()
-                .chain(id::UNIQUE)
-                .copied()
-                .chain(["email", "username"]);
-            Self {
-                attribute: name.clone(),
-                properties: [sent.as_str(), returned].map(normalised),
-                is_required: one.presence == Presence::Required,
-                is_identifier: identifiers.any(|own| own == name) && !is_choice
-                    || identity == [name.clone()],
-                is_common: is_choice || is_number,
-                has_choices,
-                is_variable: one.sent != Sent::OnUpdate && (has_choices || is_number && !is_choice),
-                is_chosen: has_choices || is_scalar && !is_choice,
-                needs_list: false,
-                default: known_default(one),
-                is_given: false,
-                is_overridden: false,
-                is_shared: false,
+        let mut all = Vec::new();
+        for (name, attribute) in &resource.attributes {
+            if attribute.presence != Presence::Computed && attribute.kind != Kind::Boolean {
+                all.push(Self::new(name, attribute, &identity));
             }
-        });
-        keys.collect()
+        }
+        for (path, attribute) in nested_keywords(resource) {
+            let around = body::parents(&path).filter_map(|outer| resource.attributes.find(outer));
+            let parent = around.filter(|outer| !outer.is_form()).last();
+            all.push(Self {
+                parent: Some(parent.map(properties).unwrap_or_default()),
+                is_required: false,
+                is_identifier: false,
+                ..Self::new(&path, attribute, &identity)
+            });
+        }
+        all
+    }
+
+    fn new(name: &str, attribute: &Attribute, identity: &[String]) -> Self {
+        let is_choice = attribute.presence == Presence::Constant
+            || (attribute.validators.iter()).any(|check| matches!(check, Validator::OneOf(_)));
+        let is_number = matches!(attribute.kind, Kind::Integer | Kind::Number);
+        let is_scalar = is_number || attribute.kind == Kind::String;
+        let has_choices = is_scalar && choices(attribute).is_some_and(|all| all.len() > 1);
+        let mut identifiers = id::OPAQUE
+            .iter()
+            .chain(id::UNIQUE)
+            .copied()
+            .chain(["email", "username"]);
+        let is_named_like_id = !is_choice && identifiers.any(|identifier| identifier == name);
+        let is_free = is_scalar && !is_choice;
+        let has_other_values = has_choices || (is_number && is_free);
+        Self {
+            attribute: name.to_owned(),
+            properties: properties(attribute),
+            parent: None,
+            is_required: attribute.presence == Presence::Required,
+            is_identifier: is_named_like_id || identity == [name],
+            is_common: is_choice || is_number,
+            has_choices,
+            is_variable: attribute.sent != Sent::OnUpdate && has_other_values,
+            is_chosen: has_choices || is_free,
+            needs_list: false,
+            default: known_default(attribute),
+            is_given: false,
+            is_overridden: false,
+            is_shared: false,
+        }
     }
 
     /// Notes where each key gets its value in a create: from the overrides, another object, or the test.
@@ -78,8 +98,10 @@ impl PossibleKey {
         let needing_list = test_plan.keys_that_need_list();
         for key in keys {
             let name = &key.attribute;
-            let is_supplied = test_plan.is_reference(name) || test_plan.provided.contains(name);
-            key.is_given = !test_plan.overrides["create"][name].is_null();
+            let is_supplied = test_plan.is_reference(name)
+                || test_plan.is_inside_reference(name)
+                || test_plan.provided.contains(name);
+            key.is_given = test_plan.is_given_in_create(name);
             key.is_overridden = test_plan.is_overridden(name);
             key.is_shared = test_plan.is_shared(name);
             key.is_variable &= !key.is_given && !is_supplied;
@@ -97,18 +119,61 @@ impl PossibleKey {
         (self.default.as_ref()).is_some_and(|default| covers(default, value))
     }
 
+    pub(super) fn is_nested(&self) -> bool {
+        self.parent.is_some()
+    }
+
+    /// Whether `body` has a place for it: it is at the top level, or the body has the object around it.
+    pub(super) fn has_place_in(&self, body: &Json) -> bool {
+        let Some(parent) = &self.parent else {
+            return true;
+        };
+        let is_parent =
+            |member: &Member| member.value.is_object() && parent.contains(&member.key());
+        members(body).iter().any(is_parent)
+    }
+
     pub fn is_in(&self, element: &Json) -> bool {
         let mut names = element.as_object().into_iter().flat_map(|all| all.keys());
-        names.any(|name| self.properties.contains(&normalised(name)))
+        !self.is_nested() && names.any(|name| self.properties.contains(&normalised(name)))
     }
 
     pub fn value<'a>(&self, body: &'a Json) -> Option<&'a Json> {
-        self.value_among(&members(body))
+        self.value_among(&Properties::of(body))
     }
 
-    pub(super) fn value_among<'a>(&self, members: &[Member<'a>]) -> Option<&'a Json> {
-        let own = (members.iter()).find(|one| self.properties.contains(&one.key()));
-        own.map(|one| one.value)
-            .filter(|value| !body::is_empty(value))
+    pub(super) fn value_among<'a>(&self, properties: &Properties<'a>) -> Option<&'a Json> {
+        let (_, member) = properties
+            .0
+            .iter()
+            .find(|(name, member)| self.properties.contains(name) && self.is_around(member))?;
+        Some(member.value).filter(|value| !body::is_empty(value))
     }
+
+    /// Whether the object around `member` is that of the key. The variant of a union has no name on the wire.
+    fn is_around(&self, member: &Member) -> bool {
+        match (&self.parent, member.keys.as_slice()) {
+            (None, _) => true,
+            (Some(parent), _) if parent.iter().all(String::is_empty) => true,
+            (Some(parent), [.., outer, _]) => parent.contains(&normalised(outer)),
+            (Some(_), _) => false,
+        }
+    }
+}
+
+/// The members of a body, each with its normalised name, for the search of many keys.
+pub(super) struct Properties<'a>(Vec<(String, Member<'a>)>);
+
+impl<'a> Properties<'a> {
+    pub fn of(body: &'a Json) -> Self {
+        let members = members(body).into_iter();
+        Self(members.map(|member| (member.key(), member)).collect())
+    }
+}
+
+/// The attribute's normalised property in requests and in responses.
+fn properties(attribute: &Attribute) -> [String; 2] {
+    let returned = attribute.wire.rsplit('/').next().unwrap_or_default();
+    let sent = attribute.request_path().pop().unwrap_or_default();
+    [sent.as_str(), returned].map(normalised)
 }

@@ -1,12 +1,34 @@
 //! Saves a raw read of the live test if the worker's latest request was the same read.
 
-use super::{Exchange, Server};
+use super::{Exchange, Route, Server};
+use serde_json::Value as Json;
 use tfsdk_rest::observe::HttpRequest;
 
 impl Server {
     /// Lets the latest response serve the next raw read. It serves once, so that a poll sees changes.
     pub fn allow_reuse(&self) {
         self.worker().may_reuse = true;
+    }
+
+    /// The body of a further read of the object. The provider's own serves, if it has sent one since the last write.
+    pub async fn read_part(&self, index: usize, route: &Route) -> Option<Json> {
+        let object = self.object(index);
+        let request = route.request(object.id(), &object.scope)?;
+        let latest = {
+            let worker = self.worker();
+            let mut since_write = worker
+                .traffic
+                .iter()
+                .rev()
+                .take_while(|sent| !sent.is_write());
+            let same = since_write.find(|sent| is_same(&sent.request, &request));
+            same.filter(|sent| !sent.is_raw).cloned()
+        };
+        let read = match latest {
+            Some(read) => read,
+            None => self.fetch(&request).await?,
+        };
+        read.is_success().then_some(read.body)
     }
 
     /// The latest response, if it may serve `request`. One that the provider got in this step is as raw as a new one.

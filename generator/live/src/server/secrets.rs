@@ -36,6 +36,8 @@ pub struct Secrets {
     /// are not secret. All names are normalised.
     envelopes: BTreeMap<String, BTreeSet<String>>,
     values: BTreeSet<String>,
+    /// The configured strings with the run's token. A name that only ends in `key` makes none of them a secret.
+    invented: BTreeSet<String>,
     /// The ids of the run's objects. They may look like tokens, but are secrets only under the name of one.
     pub ids: BTreeSet<String>,
     /// The credentials of every provider that the run has configured, because each obtains its own tokens.
@@ -114,8 +116,19 @@ impl Secrets {
         match value {
             _ if value.is_boolean() || crate::body::is_empty(value) => false,
             Json::Number(_) => self.names.contains(&normalised(name)),
+            Json::String(text) if self.invented.contains(text) => {
+                self.names.contains(&normalised(name)) || secret::is_masked(name)
+            }
             _ => self.is_secret_name(name),
         }
+    }
+
+    /// Remembers the secrets of a configuration, and the values that the test has made up for it.
+    pub fn learn_configuration(&mut self, configuration: &Json, token: &str) {
+        let texts = crate::body::texts(configuration).into_iter();
+        let invented = texts.filter(|text| text.contains(token));
+        self.invented.extend(invented.map(str::to_owned));
+        self.learn(configuration, token);
     }
 
     /// Remembers the secrets in a body or a configuration. Values with the run's `token` are its own names.

@@ -43,7 +43,10 @@ impl Server {
         let (keys, listed) = (&object.possible_keys, object.existing_objects.as_ref());
         let existing = listed.map(|all| all.elements.as_slice());
         let is_argument = |name: &str| {
-            (keys.iter()).any(|key| key.attribute == name && key.value(sent).is_some())
+            let mut own = keys
+                .iter()
+                .filter(|key| key.attribute == name && !key.is_nested());
+            own.any(|key| key.value(sent).is_some())
         };
         Create {
             keys,
@@ -92,6 +95,12 @@ impl Server {
     /// Returns the reason for the refusal.
     pub(super) fn note_collision(&self, collision: Collision) -> String {
         self.worker().collision.insert(collision).message.clone()
+    }
+
+    /// The arguments for whose values the latest write was not sent.
+    pub fn colliding_arguments(&self) -> Vec<String> {
+        let collision = self.worker().collision.clone();
+        collision.map(|found| found.attributes).unwrap_or_default()
     }
 
     /// Takes the reason for which the latest write was not sent, if that is in its values.

@@ -45,7 +45,8 @@ fn by_list(object: &Object, attribute: &str, name: &str, (all, is_complete): Lis
         })
     };
     let own = normalised(attribute.rsplit('.').next().unwrap_or_default());
-    let key = (object.possible_keys.iter()).find(|key| key.attribute == attribute);
+    let key =
+        (object.possible_keys.iter()).find(|key| key.attribute == attribute && !key.is_nested());
     let is_address = object.own_key().is_none_or(|key| key == attribute);
     let shown = |element: &Json| {
         let stated = object.listed_keys.get(attribute);

@@ -15,6 +15,7 @@ use serde::Serialize;
 use std::collections::BTreeMap;
 use tfsdk_acceptance::{Cause, Failure, Report};
 use tfsdk_conventions::suggestion::Suggestion;
+use tfsdk_rest::observe::Stop;
 
 const OVERLAY: &str = "correct the document with an overlay";
 
@@ -48,6 +49,23 @@ pub fn of(reports: &Reports, found: &Found, analysis: &Analysis) -> Causes {
     reports.iter().filter_map(explain).collect()
 }
 
+/// Turns a failure into a skip if the provider has stopped as one of the type's questions says that it will.
+pub fn excuse_predicted_stops(reports: &mut Reports, questions: &Found) {
+    for (name, report) in reports {
+        let type_name = name.split('.').next().unwrap_or(name);
+        let mut own = questions.get(type_name).into_iter().flatten();
+        let stop = report.stop;
+        if let Some(question) = own.find(|question| predicts(question, stop)) {
+            let excuse = format!("only a server can answer the question `{}`", question.id);
+            *report = std::mem::take(report).excused(&excuse);
+        }
+    }
+}
+
+fn predicts(question: &Entry, stop: Option<Stop>) -> bool {
+    stop == Some(Stop::Secret) && question.id.split('/').next() == Some("secret.omitted")
+}
+
 /// Whether a fault of this kind shows in the step that failed, and in that way.
 pub fn may_cause(finding: &Entry, report: &Report) -> bool {
     let Some((step, failure)) = report.failure() else {
@@ -62,6 +80,7 @@ pub fn may_cause(finding: &Entry, report: &Report) -> bool {
     };
     finding.may_fail_on_mock
         && !report.is_harmful
+        && report.stop.is_none()
         && fits
         && !matches!(failure.cause, Cause::Setup | Cause::ProtocolViolation)
 }
@@ -95,6 +114,8 @@ impl Test<'_> {
         };
         match failure.cause {
             _ if self.report.is_harmful => self.wrong_object(failure),
+            // No response is to blame, and the provider's message has the remedy.
+            _ if self.report.stop.is_some() => None,
             Cause::Setup | Cause::ProtocolViolation | Cause::InvalidConfiguration => None,
             Cause::Timeout if !super::text::was_polling(&self.report.outcome.requests) => None,
             Cause::Timeout if !self.resource.waiting.waits.is_empty() => None,

@@ -185,6 +185,8 @@ pub fn run(
     ));
     progress.finish();
     let mut result = result?;
+    let overrides = super::overrides_path(arguments);
+    result.overrides_file = overrides.map(|path| path.display().to_string());
     if !result.fixes.is_empty() {
         result.changes = changes(input, &name).unwrap_or_default();
     }

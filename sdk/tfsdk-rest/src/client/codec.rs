@@ -1,9 +1,10 @@
 //! Builds a resource's requests and decodes its responses without a server or a state, for tools such as the live test.
 
 use super::observe::{HttpRequest, described, sendable};
-use crate::declaration::{Attribute, Kind, Operation, Resource};
+use crate::declaration::{Attribute, Equality, Kind, Operation, Resource};
 use crate::hooks::{Draft, Expressions, Known, Owner, Transforms};
 use crate::value::canonical_form::Respelling;
+use crate::value::equality::equal;
 use crate::value::{View, decode_quietly, untyped, with_defaults};
 use crate::wire::request::{Content, Decision, Others, Source};
 use crate::wire::response::decode;
@@ -147,6 +148,18 @@ impl Codec {
             return false;
         };
         config != other && self.respelled(&config, &other) == config
+    }
+
+    /// Whether the provider takes two configurations for the same, as it does the decimals `1.5` and `1.50`.
+    #[doc(hidden)]
+    pub fn is_equal(self, config: &str, other: &str) -> bool {
+        let attributes = self.0.attributes;
+        let (Ok(config), Ok(other)) = (Json::parse(config), Json::parse(other)) else {
+            return false;
+        };
+        let [config, other] = [config, other].map(|json| object(attributes, &json));
+        let kind = Kind::Object(attributes);
+        equal(&kind, Equality::Exact, &config, &other, View::Configured)
     }
 
     fn respelled(self, known: &Value, object: &Value) -> Value {

@@ -225,6 +225,14 @@ impl<'a> Exchange<'a> {
         let attribute = |name| parameter_attribute(name, self.attributes, self.path_parameters);
         let mut ids = Vec::from_iter(path::parameters(operation.path).filter_map(attribute));
         ids.extend(operation.among.iter().map(|(_, name)| *name));
+        // The live test has no sensitive variables, so only the schema can make one of its values a secret.
+        if self.client.is_inspected() {
+            let is_plain = |attribute: &&Attribute| {
+                !may_be_secret(attribute) && !attribute.kind.has(may_be_secret)
+            };
+            let plain = self.attributes.iter().filter(is_plain);
+            ids.extend(plain.map(|attribute| attribute.name));
+        }
         (self.secrets).set_configured(Configured::of(self.attributes, known, &ids));
         self
     }

@@ -59,6 +59,7 @@ impl ResourceTest<'_, '_> {
         if writable.len() < with_all_lines.lines.len() {
             self.fall_back_to(writable).await;
         }
+        Box::pin(self.narrow_conflicting_groups()).await;
         let (mut fixes, shown) = (self.fixes_to_write(), self.shown_lines());
         fixes.retain(|fix| !shown.iter().any(|narrower| narrower.overlaps(fix)));
         fixes.extend(shown);
@@ -95,6 +96,20 @@ impl ResourceTest<'_, '_> {
             tried: self.tried,
             table: self.table,
             requests: self.context.server.own_requests(),
+        }
+    }
+
+    /// Replaces each group whose parts all pass by its smallest failing part, and drops one that has failed by chance.
+    async fn narrow_conflicting_groups(&mut self) {
+        let groups = self.best.outcome.conflicting_groups.clone();
+        if groups.is_empty() || self.is_stopped() {
+            return;
+        }
+        let lifecycle = self.run_lifecycle(&self.best.analysis, Scope::Conflicts(groups));
+        if let Ok(outcome) = lifecycle.await
+            && outcome.is_finished
+        {
+            self.best.outcome.conflicting_groups = outcome.conflicting_groups;
         }
     }
 

@@ -137,7 +137,7 @@ impl ResourceTest<'_, '_> {
             _ => false,
         };
         let has_passed =
-            outcome.is_finished && !outcome.has_failures() && outcome.joint_failures.is_empty();
+            outcome.is_finished && !outcome.has_failures() && !outcome.has_joint_failures();
         has_passed && test_plan.rows().iter().all(is_updated)
     }
 

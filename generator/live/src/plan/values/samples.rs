@@ -234,7 +234,7 @@ impl Sampler<'_> {
             .into_iter()
             .chain(names::with_marker_inserted(marker, sample));
         let marked = options.find(|text| fits(attribute, text));
-        Some(marked.unwrap_or_else(|| names::scrambled(attribute, sample)))
+        Some(marked.unwrap_or_else(|| names::scrambled(attribute, sample, marker)))
     }
 
     /// A value in the format that the server has asked for, or an address where the document has no sample.

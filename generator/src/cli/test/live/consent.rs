@@ -11,7 +11,6 @@ use gen_model::model::{Authentication, Flow};
 use serde::Serialize;
 use std::collections::BTreeMap;
 
-const MOST_LISTED: usize = 10;
 const LAST_LINES: &str = "
 The test writes only to objects that it creates, and to a singleton (such as settings) that you name.
 An alternative is tried only if the operations above it do not work. Bulk writes are not tried if an operation for one object exists.
@@ -122,6 +121,9 @@ fn token_requests(model: &crate::model::Provider, authentication: &Authenticatio
 
 impl DryRun<'_> {
     fn text(&self) -> String {
+        if self.resources.is_empty() {
+            return "Nothing was sent. No resource can be tested yet.\n".to_owned();
+        }
         let mut text = format!(
             "Nothing was sent. Without `--dry-run`, the test may send these to {}:\n",
             self.url
@@ -162,26 +164,27 @@ pub fn confirm(
     if selection.tests.is_empty() || arguments.live.yes && arguments.input.format == Format::Json {
         return Ok(());
     }
+    // After `--yes` it is too late to object. `--dry-run` lists the operations in time.
+    if arguments.live.yes && !arguments.input.verbose {
+        report::err(&harmless(&format!(
+            "Testing {} at {}, with `{}` in the names of their objects\n",
+            report::count(selection.tests.len(), "resource"),
+            options.url,
+            selection.token
+        )));
+        return Ok(());
+    }
     let mut text = format!(
         "This creates, changes and deletes objects at {}, with `{}` in their names:\n",
         options.url, selection.token
     );
-    // After `--yes`, nobody reads a long list. `--dry-run` has it.
-    let is_counted =
-        arguments.live.yes && !arguments.input.verbose && selection.tests.len() > MOST_LISTED;
-    if is_counted {
-        text += &format!("  {} resources\n", selection.tests.len());
-    }
-    for (name, created) in selection.tests.iter().filter(|_| !is_counted) {
+    for (name, created) in &selection.tests {
         text += &match &created[..created.len().saturating_sub(1)] {
             [] => format!("  {name}\n"),
             parents => format!("  {name}, with {}\n", parents.join(", ")),
         };
-        // After `--yes` it is too late to object to an operation. `--dry-run` lists them in time.
-        if !arguments.live.yes || arguments.input.verbose {
-            let calls = options.searches.calls(analysis, name);
-            text += &format!("    tries {}\n", calls.join(", "));
-        }
+        let calls = options.searches.calls(analysis, name);
+        text += &format!("    tries {}\n", calls.join(", "));
     }
     report::err(&harmless(&text));
     if arguments.live.yes {

@@ -4,18 +4,17 @@ use crate::cli::arguments::Format;
 use crate::cli::report;
 use crate::diagnostic::harmless;
 use indicatif::{ProgressBar, ProgressStyle};
-use std::cell::{Cell, RefCell};
-use std::collections::BTreeSet;
+use std::cell::Cell;
 use std::time::{Duration, Instant};
 
 /// The longest time without a line of progress.
 const SILENCE: Duration = Duration::from_secs(10);
 
-/// The current step on a terminal; elsewhere a line for each resource, and one every ten seconds.
+/// The current step on a terminal; elsewhere a line after ten seconds without any.
 pub struct Progress {
     bar: ProgressBar,
     format: Format,
-    begun: RefCell<BTreeSet<String>>,
+    has_begun: Cell<bool>,
     printed: Cell<Instant>,
 }
 
@@ -27,7 +26,7 @@ impl Progress {
         Self {
             bar,
             format,
-            begun: RefCell::default(),
+            has_begun: Cell::new(false),
             printed: Cell::new(Instant::now()),
         }
     }
@@ -44,15 +43,12 @@ impl Progress {
     }
 
     pub fn show(&self, text: &str) {
-        let (type_name, _) = text.split_once(": ").unwrap_or((text, ""));
-        let is_new = self.begun.borrow_mut().insert(type_name.to_owned());
         if !self.bar.is_hidden() {
-            if is_new {
+            if !self.has_begun.replace(true) {
                 self.bar.enable_steady_tick(Duration::from_millis(100));
             }
             self.bar.set_message(harmless(text));
-        } else if is_new && self.format == Format::Text || self.printed.get().elapsed() >= SILENCE {
-            let text = if is_new { type_name } else { text };
+        } else if self.printed.get().elapsed() >= SILENCE {
             report::note(&harmless(&format!("testing {text}")), self.format);
             self.printed.set(Instant::now());
         }
