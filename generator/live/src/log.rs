@@ -7,7 +7,6 @@ use crate::plan::TOKEN_LENGTH;
 use crate::table::Table;
 use gen_lower::report::Analysis;
 use serde::{Deserialize, Serialize};
-use std::collections::BTreeSet;
 
 /// Format 1 does not record which entries passed their trials, so a replay derives them again.
 const FORMAT: u32 = 2;
@@ -71,17 +70,15 @@ impl Log {
         }
     }
 
-    /// Plans the searches of the run that saved this log, as [`Searches::plan`] does for a new run.
+    /// Plans the searches as for a run that names the logged types.
     pub fn plan_searches(&self, analysis: Analysis, rebuild: &Rebuild) -> (Searches, Analysis) {
-        let searches = self
+        let mut logged: Vec<String> = self
             .events
             .iter()
-            .filter(|event| matches!(event.observed, Observed::Search(_)));
-        let logged = BTreeSet::from_iter(searches.map(|event| event.resource.clone()));
-        match self.format {
-            1 => Searches::plan_for_format_1(analysis, rebuild, &logged),
-            _ => Searches::plan_for_log(analysis, rebuild, &logged),
-        }
+            .map(|event| event.resource.clone())
+            .collect();
+        logged.dedup();
+        Searches::plan(analysis, rebuild, &logged)
     }
 
     /// Whether the log records which entries were accepted after being tried on the server.

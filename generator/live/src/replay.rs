@@ -5,15 +5,31 @@ use crate::fix::derive::Fix;
 use crate::fix::mapping::Fixer;
 use crate::fix::search;
 use crate::log::{Event, Log, Observed};
+use std::collections::BTreeSet;
 
 /// Applies the events of `log` to `fixer` in order, so that it ends with the entries that the recorded run accepted. A
-/// current log lists those entries. One of format 1 has only the observations, from which they are derived again.
+/// current log lists those entries. One of format 1 has only the observations, from which today's rules derive them.
 ///
 /// # Errors
 /// The log belongs to another document or mapping.
 pub fn run(context: &Context, fixer: &mut Fixer, log: &Log) -> Result<(), String> {
+    // The types whose searches this version would not make. Only the lines that the log lists are added for them.
+    let mut outdated: BTreeSet<&str> = BTreeSet::new();
     for Event { resource, observed } in &log.events {
-        if !fixer.analysis.model.resources.contains_key(resource) {
+        if let Observed::Search(entries) = observed
+            && let Some(create) = search::outdated_create(context, fixer, resource, entries)
+        {
+            outdated.insert(resource);
+            if !log.has_trials() {
+                let reason = "this version searches other operations than the log has; run `--fix` on a server again";
+                context.options.searches.report_create(create, reason);
+            }
+        }
+        if outdated.contains(resource.as_str()) {
+            if !matches!(observed, Observed::Written(_)) {
+                continue;
+            }
+        } else if !fixer.analysis.model.resources.contains_key(resource) {
             return Err(format!(
                 "the log has `{resource}`, and the provider does not"
             ));
@@ -35,13 +51,7 @@ pub fn run(context: &Context, fixer: &mut Fixer, log: &Log) -> Result<(), String
                     fixer.note_measured(resource);
                 }
                 if !log.has_trials() {
-                    let mut table = table.clone();
-                    table.is_of_format_1 = true;
-                    let mut derived = fixer.derive(resource, &table, &[], fixer.analysis.clone());
-                    // The runs that saved this format wrote the line.
-                    let refresh =
-                        fixer.refresh(resource, &table, &derived.fixes, &derived.analysis);
-                    derived.fixes.extend(refresh);
+                    let derived = fixer.derive(resource, table, &[], fixer.analysis.clone());
                     fixer.accept(resource, &derived.fixes);
                 }
             }

@@ -96,6 +96,13 @@ pub struct Entry {
     response: Response,
 }
 
+impl Entry {
+    /// The method and the path of its request, as the document has them.
+    pub fn operation(&self) -> &str {
+        &self.operation
+    }
+}
+
 impl Log {
     /// Its observations in order.
     pub fn entries(&self) -> Vec<Entry> {

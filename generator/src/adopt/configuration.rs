@@ -2,7 +2,8 @@
 //! is empty. Secrets become input variables.
 
 use super::expression::{Expression, Members, decoded, encodable};
-use super::{Names, credential, resent, secret};
+use super::{Names, resent, secret};
+use crate::lower::credential;
 use crate::lower::is_unmarked_secret;
 use crate::model::{Attribute, AttributeMap, Kind, Literal, Presence, Reset, Resource};
 use crate::view::hcl::quoted;

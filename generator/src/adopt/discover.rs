@@ -1,7 +1,8 @@
 //! Lists the objects of a resource type in each of its parents for `gen import`, and gives each a Terraform address.
 
 use super::route::{self, Routes};
-use super::{Adoption, Managed, Names, Severity, credential, one_line, reason};
+use super::{Adoption, Managed, Names, Severity, one_line, reason};
+use crate::lower::{credential, secret_text};
 use crate::model::{Literal, Resource, Validator};
 use serde_json::json;
 use std::collections::{BTreeMap, BTreeSet};
@@ -163,7 +164,7 @@ impl Inventory {
         let name = |(identity, (element, Scope { mut keys, parent })): (Value, (Listed, Scope))| {
             keys.extend(identity_keys(resource, &identity));
             let mut base = object_name(resource, &keys, element.display_name);
-            if super::secret::is_in_text(&base) {
+            if secret_text::is_in(&base) {
                 base.clear();
             }
             let is_managed = managed.has(type_name, &keys);

@@ -6,12 +6,11 @@
 //! | --- | --- |
 //! | Which objects does the server have? | `route`, `discover` |
 //! | Which of them does the user want? | `condition`, `selector`, `managed` |
-//! | What is an object's configuration? | `object`, `configuration`, `expression`, `references`; `secret`, `credential` and `resent` for its variables |
+//! | What is an object's configuration? | `object`, `configuration`, `expression`, `references`; `secret` and `resent` for its variables |
 //! | How is it written? | `names`, `output` |
 
 mod condition;
 mod configuration;
-mod credential;
 mod discover;
 mod expression;
 mod managed;

@@ -27,6 +27,7 @@
 //! | Which of them read, update and delete what a create has made? | `search` |
 //! | What does the server do with each argument? | `experiment` |
 //! | Which fixes follow from that? | `derive` |
+//! | Which observation proves each kind of line? | The table in `derive/proofs` |
 //! | Which fixes help, and in which order does all this run? | `trials`, the entry point |
 //! | What is the model with a fix, and how is the fix written? | `mapping` |
 //!

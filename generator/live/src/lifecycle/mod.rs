@@ -16,6 +16,7 @@
 //! | Does the server keep the order of a list? | `order` |
 //! | Which updates change its outputs, and the ids of its elements? | `outputs` |
 //! | Does it keep a secret that an update omits, or has as a mask? | `secrets` |
+//! | Does a value that plans show have the form of a secret? | `credentials` |
 //! | Does a destroy delete the object? | `destroy` |
 //! | Can its parents be updated and destroyed while it exists, and does that delete it? | `parents`, `trees` |
 //! | Do the data sources and the list resource return it, with its values? | `lists`, `listed_values` |
@@ -31,6 +32,7 @@ mod cleanup;
 mod conflicts;
 mod constraints;
 mod create;
+mod credentials;
 mod derived;
 mod destroy;
 mod drift;
@@ -216,6 +218,7 @@ impl Lifecycle<'_> {
             self.try_optional_targets().await;
             return false;
         }
+        self.note_credentials();
         // The screening has done this for the same configuration.
         if self.outcome.scope.is_none() {
             self.plan_targets(Step::Create).await;

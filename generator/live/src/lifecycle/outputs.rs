@@ -42,12 +42,16 @@ impl Lifecycle<'_> {
                 arguments.insert(name.clone());
             }
         }
+        self.note_credentials();
+        let id = self.id();
         for (name, attribute) in attributes.iter() {
             // The state has the server's value only where the plan has left it open.
             if is_always_unknown(attribute) {
                 let update = OutputUpdate {
                     arguments: arguments.clone(),
                     effect: self.effect(&before[name], &after[name]),
+                    value: before[name].clone(),
+                    id: id.clone(),
                 };
                 let updates = self.outcome.output_updates.entry(name.clone());
                 updates.or_default().push(update);

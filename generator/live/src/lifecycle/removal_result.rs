@@ -4,8 +4,9 @@ use super::Lifecycle;
 use super::raw_reads::Seen;
 use super::samples::Sample;
 use crate::body::{self, covers};
+use crate::fix::derive::{ArgumentStatus, is_unremovable};
 use crate::outcome::{Cause, Cell, Checked, Failure};
-use crate::plan::choices;
+use crate::plan::{choices, is_stated};
 use crate::table::leaves_keys;
 use crate::table::trace::select;
 use gen_model::model::{Attribute, Kind, Presence};
@@ -132,7 +133,8 @@ impl Lifecycle<'_> {
 
     /// The cell for a value that has stayed without a fault of the provider.
     fn kept_cell(&self, removal: &Removal) -> Cell {
-        if self.test_plan.name.as_deref() == Some(removal.path) {
+        let is_name = self.test_plan.name.as_deref() == Some(removal.path);
+        if is_name && !self.may_clear_name(removal.path) {
             Cell::not_applicable("the object keeps its name when that is removed")
         } else if removal.origin == Origin::Generated {
             Cell::not_applicable("the server generates it, and keeps it when it is removed")
@@ -141,6 +143,18 @@ impl Lifecycle<'_> {
                 removal.failure("it keeps its value when it is removed from the configuration"),
             )
         }
+    }
+
+    /// Whether an update may clear the name that the provider keeps: a raw one has, or the experiment is still to come.
+    fn may_clear_name(&self, path: &str) -> bool {
+        let is_decided = self
+            .test_plan
+            .attribute(path)
+            .is_some_and(|name| is_stated(name, &["default", "computed"]));
+        let has_cleared = self.statuses.get(path) == Some(&ArgumentStatus::Unremoved)
+            && !is_unremovable(self.table, self.fixture.analysis, self.test_plan, path);
+        let is_untried = self.is_screening && self.table.created.is_none();
+        !is_decided && (has_cleared || is_untried)
     }
 
     fn not_removed(&self, removal: &Removal) -> Box<Failure> {

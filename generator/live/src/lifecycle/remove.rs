@@ -7,6 +7,7 @@ use super::update::with_advice;
 use crate::body;
 use crate::fix::derive::ArgumentStatus;
 use crate::outcome::{Cause, Cell, Checked, Failure, Step};
+use crate::table::is_found_without_name;
 use gen_model::model::{Equality, Fact, Presence, Switched};
 use serde_json::Value as Json;
 
@@ -67,18 +68,8 @@ impl Lifecycle<'_> {
     }
 
     fn has_assigned_id(&self) -> bool {
-        let resource = &self.test_plan.resource;
-        let id = resource
-            .key()
-            .and_then(|name| self.test_plan.attribute(name));
-        let is_read_by_id = resource
-            .operations
-            .read
-            .iter()
-            .any(|read| read.among.is_empty());
-        id.is_some_and(|one| one.presence == Presence::Computed)
-            && is_read_by_id
-            && !body::mentions(&self.id().into(), &self.context.server.token)
+        let token = &self.context.server.token;
+        is_found_without_name(self.test_plan, &self.id().into(), token)
     }
 
     /// Removes the arguments. With `is_staged`, one is removed first, to check that this update keeps the others.

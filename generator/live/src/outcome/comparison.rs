@@ -20,6 +20,10 @@ impl Outcome {
             (Cell::Failed(failure), Some(Cell::Limited(_))) => {
                 key.0 == Step::Remove && failure.cause == Cause::Rejected
             }
+            // A removal that was rejected is now accepted, which is all that a value without a read can show.
+            (Cell::Failed(failure), Some(Cell::NotTried(_))) if key.0 == Step::Remove => {
+                failure.cause == Cause::Rejected && self.unreturned.contains(&key.1)
+            }
             // The attribute is no longer an argument.
             (Cell::Failed(_), None) if attribute_of(key).is_some() => {
                 self.is_finished && self.is_proven(Step::Create, "")

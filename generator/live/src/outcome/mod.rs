@@ -181,6 +181,8 @@ pub struct Outcome {
     pub conflicts: Vec<Conflict>,
     /// The parents whose destroy has taken the object: each type name, and the argument that refers to it.
     pub cascades: BTreeSet<(String, String)>,
+    /// The attributes that are not sensitive, although the server has put a secret into them.
+    pub credentials: BTreeSet<String>,
     /// Every write that has failed, also those whose arguments were then tried in smaller groups.
     pub failed_groups: Vec<FailedGroup>,
     /// Those of them whose parts all pass. They count only at the end of the test, like `joint_failures`.

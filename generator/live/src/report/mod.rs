@@ -235,6 +235,9 @@ pub struct Entry {
     pub evidence: String,
     #[serde(skip)]
     pub is_action: bool,
+    /// Whether it changes what users can write, or what a removal does.
+    #[serde(skip)]
+    pub changes_usage: bool,
 }
 
 impl From<&Addition> for Entry {
@@ -243,6 +246,7 @@ impl From<&Addition> for Entry {
             line: addition.suggestion().line(),
             evidence: one_line(&addition.evidence),
             is_action: addition.keys == crate::draft::ACTIONS,
+            changes_usage: crate::fix::derive::proofs::changes_usage(addition),
         }
     }
 }

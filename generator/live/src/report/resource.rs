@@ -274,6 +274,7 @@ impl Writer<'_> {
             line: one.line.clone(),
             evidence: one.result.clone(),
             is_action: false,
+            changes_usage: false,
         });
         Problem {
             fault,

@@ -32,7 +32,14 @@ impl Report {
             }
         }
         let (actions, entries): (Vec<_>, Vec<_>) = self.fixes.iter().partition(|one| one.is_action);
-        for (file, fixes) in [("the mapping", entries), (OVERLAY, actions)] {
+        let (of_usage, others): (Vec<_>, Vec<_>) =
+            entries.into_iter().partition(|entry| entry.changes_usage);
+        let to_read = "the mapping; these change what users can write, or what a removal does";
+        for (file, fixes) in [
+            ("the mapping", others),
+            (OVERLAY, actions),
+            (to_read, of_usage),
+        ] {
             text.extend((!fixes.is_empty()).then(|| format!("\nadded to {file}:\n")));
             text.extend(
                 fixes

@@ -11,7 +11,7 @@ mod template;
 pub mod trace;
 mod wire_form;
 
-pub use removal::leaves_keys;
+pub use removal::{is_found_without_name, leaves_keys};
 pub use template::full_template;
 
 use serde::{Deserialize, Serialize};
@@ -26,9 +26,6 @@ pub struct Table {
     /// Whether the model has the structure that a search has found.
     #[serde(skip)]
     pub is_searched: bool,
-    /// Whether it comes from a log of format 1, which must give the entries that it gave when it was saved.
-    #[serde(skip)]
-    pub is_of_format_1: bool,
     /// Required arguments without which the server accepted a create.
     #[serde(skip)]
     pub needless: Vec<String>,
@@ -222,6 +219,9 @@ pub struct Argument {
     /// A create with the tracer. Its `before` is the object with only what is required.
     pub create: Option<Write>,
     pub removals: BTreeMap<Removal, Write>,
+    /// An update with null, if another removal has worked before that was tried.
+    #[serde(skip)]
+    pub null: Option<Write>,
     /// Each value of a boolean or enum with the read after it, if responses do not show the tracer as it was sent.
     pub series: Vec<(Json, Json)>,
     /// An unsorted list with the read after it, if the tracer could not show whether the server sorts.

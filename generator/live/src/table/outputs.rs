@@ -1,6 +1,7 @@
 //! What the updates of a lifecycle have done to the values that the server sets.
 
 use gen_model::model::Operation;
+use serde_json::Value as Json;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// What one update has done to one output.
@@ -9,6 +10,10 @@ pub struct OutputUpdate {
     /// The top-level arguments that the update has changed.
     pub arguments: BTreeSet<String>,
     pub effect: Effect,
+    /// The output before the update.
+    pub value: Json,
+    /// The parts of the object's import ID.
+    pub id: Vec<Json>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

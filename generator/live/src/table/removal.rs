@@ -92,3 +92,13 @@ pub fn leaves_keys(attribute: &Attribute, sent: &Json, initial: &Json, now: &Jso
     let mut members = sent.as_object().into_iter().flatten();
     members.any(|(key, _)| now.get(key).is_some_and(body::is_blank) && initial.get(key).is_none())
 }
+
+/// Whether requests reach an object by an `id` that the server has assigned, so that it can do without its name.
+pub fn is_found_without_name(test_plan: &TestPlan, id: &Json, token: &str) -> bool {
+    let resource = &test_plan.resource;
+    let key = resource.key().and_then(|name| test_plan.attribute(name));
+    let mut reads = resource.operations.read.iter();
+    key.is_some_and(|key| key.presence == Presence::Computed)
+        && reads.any(|read| read.among.is_empty())
+        && !body::mentions(id, token)
+}

@@ -97,6 +97,7 @@ pub(crate) use self::reference::lookup::means;
 pub use self::reference::operation_index::{method, spelled};
 pub use self::schema::pattern::is_safe_pattern;
 pub(crate) use self::selection::opt_in::entries as opt_in_data_sources;
+pub use self::suspicion::{credential, secret_text};
 
 /// Adds the operations that only the mapping has, and resolves the property paths of all types but resources, whose
 /// operations are not known yet.

@@ -309,7 +309,7 @@ fn plan_searches(
 ) -> (Searches, Analysis) {
     match &environment.rebuild {
         Some(rebuild) if arguments.live.fix => {
-            Searches::plan(analysis, rebuild, !arguments.resources.is_empty())
+            Searches::plan(analysis, rebuild, &arguments.resources)
         }
         _ => (Searches::after_failures(&analysis), analysis),
     }

@@ -21,6 +21,7 @@
 //! | Where and how do responses return a value? | `response` |
 //! | Who sets a value, and how is it cleared? | `presence` |
 //! | How does a fix name something that the document lacks? | `overlay` |
+//! | Which observation does each kind of line need, and what may no line take away? | `proofs` |
 //! | Which arguments can the lifecycle test use? | `argument_status` |
 //!
 //! Terms:
@@ -29,7 +30,6 @@
 //! - A *trace* says where a read has a value that was sent, and a `Tracer` finds it. `evidence` has examples.
 //! - A *path* names an attribute (`look.shade`), and *keys* lead to a JSON property (`["data", "look", "shade"]`).
 //! - A key is *stated* if the mapping sets it.
-//! - A saved log of *format 1* must replay to the fixes that it first gave, so newer rules skip it.
 
 mod argument_status;
 mod evidence;
@@ -38,6 +38,7 @@ mod need;
 mod object;
 mod overlay;
 mod presence;
+pub mod proofs;
 mod proposal;
 mod response;
 mod stages;
@@ -47,6 +48,7 @@ mod update;
 
 pub use crate::plan::is_stated;
 pub use argument_status::{ArgumentStatus, statuses};
+pub use evidence::is_two_valued;
 pub use object::find::{distinguishing_arguments, with_full_find};
 pub use object::refresh::{note_on_refresh, refresh};
 pub use object::selection::selection;

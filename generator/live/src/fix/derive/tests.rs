@@ -154,21 +154,13 @@ fn a_shuffled_list_ignores_its_order_also_beside_an_element_of_the_server() {
 }
 
 #[test]
-fn an_ignored_update_forces_a_replacement_only_in_a_log_of_format_1() {
+fn an_ignored_update_forces_no_replacement() {
     let argument = json!({
         "value": "xqzaaaa",
         "update": write(json!({"colour": null}), json!({"colour": null})),
         "create": write(json!({}), json!({"colour": "xqzaaaa"})),
     });
-    let changes = json!({"arguments/colour": argument});
-    assert_eq!(derived(changes.clone()), json!({}));
-    let mut table = table(changes);
-    table.is_of_format_1 = true;
-    let analysis = Offline.analyse(&[]).ok().expect("a model");
-    assert_eq!(
-        entry(&derive(&table, Rc::new(analysis), &Offline).fixes),
-        json!({"attributes": {"colour": {"replace": true}}})
-    );
+    assert_eq!(derived(json!({"arguments/colour": argument})), json!({}));
 }
 
 #[test]

@@ -23,6 +23,7 @@
 //! | Does an argument need or exclude another? | `companions` |
 //! | Which request removes an argument, and is its default constant? | `removal`, `defaults` |
 //! | Does a create store what no update does? | `create_only`, `create_values` |
+//! | Is an argument a reference, or does it take any value? | `missing_target` |
 //! | What does the read of a deleted object return? | `delete` |
 //!
 //! A [`Tracer`] looks for a test value in a read. A value is *stored* if the read after the write has it, perhaps
@@ -48,6 +49,7 @@ mod encoding;
 mod identify;
 mod list;
 mod merging;
+mod missing_target;
 mod omission;
 mod other_operations;
 mod pagination;
@@ -66,6 +68,7 @@ mod update;
 mod variants;
 mod working_update;
 
+pub use missing_target::rejects_missing_target;
 pub use omission::dispensable_arguments;
 
 use crate::context::Context;
@@ -149,31 +152,43 @@ pub async fn run(
     let fixture = Fixture::start(context, analysis, test_plans).await?;
     let resource = &fixture.test_plan.resource;
     let could_refresh_from_list = resource.why_read_singly().is_none();
-    let refreshes_from_list = resource.refreshes_from_list;
     let compares_list = could_refresh_from_list
         && settings.settled.is_empty()
-        && (settings.may_propose_list_refresh || refreshes_from_list);
-    let mut experiment = Experiment {
-        context,
-        test_plan: fixture.test_plan,
-        requests: Requests::new(fixture.test_plan, &analysis.model),
-        compares_list,
-        early_list: EarlyList::None,
-        fixture,
-        recorded: settings.recorded,
-        settled: settings.settled,
-        object: TestObject::default(),
-        longest_read_lag: update::FIRST_READ_LAG,
-        instances: Vec::new(),
-        table: Table {
-            token: context.server.token.clone(),
-            ..Table::default()
-        },
-    };
+        && (settings.may_propose_list_refresh || resource.refreshes_from_list);
+    let mut experiment = Experiment::new(fixture, settings.recorded, settings.settled);
+    experiment.compares_list = compares_list;
     experiment.measure(settings.extent).await;
-    experiment.instances.reverse();
-    experiment.fixture.tear_down(experiment.instances).await;
-    Ok(experiment.table)
+    Ok(experiment.finish().await)
+}
+
+impl<'a> Experiment<'a> {
+    fn new(fixture: Fixture<'a>, recorded: &'a Recorded, settled: &'a BTreeSet<String>) -> Self {
+        let (context, test_plan, analysis) = (fixture.context, fixture.test_plan, fixture.analysis);
+        Self {
+            context,
+            test_plan,
+            requests: Requests::new(test_plan, &analysis.model),
+            compares_list: false,
+            early_list: EarlyList::None,
+            fixture,
+            recorded,
+            settled,
+            object: TestObject::default(),
+            longest_read_lag: update::FIRST_READ_LAG,
+            instances: Vec::new(),
+            table: Table {
+                token: context.server.token.clone(),
+                ..Table::default()
+            },
+        }
+    }
+
+    /// Removes what it has created.
+    async fn finish(mut self) -> Table {
+        self.instances.reverse();
+        self.fixture.tear_down(self.instances).await;
+        self.table
+    }
 }
 
 impl Experiment<'_> {

@@ -7,10 +7,13 @@
 //!
 //! The ways are those of [`Removal`]: to omit the argument (`Plain`), or to send null, an empty value or the *initial*
 //! value, which a new object has. This runs for each optional argument whose test value an update has stored.
+//!
+//! If the initial value could become a `default`, null is sent in any case: a server that stores it rules the default out.
 
 use super::Experiment;
 use super::encoding::Encoding;
-
+use crate::body;
+use crate::fix::derive::is_two_valued;
 use crate::table::trace::{holds, select};
 use crate::table::{Argument, Removal, Style, Write};
 use gen_model::model::{Attribute, Fact, Kind, Presence};
@@ -41,8 +44,13 @@ impl Experiment<'_> {
         if !self.is_removable(path, attribute, previous) {
             return;
         }
-        // The initial value is known only if the argument was not configured before its test value.
-        let initial = previous.is_null().then(|| select(before, keys));
+        // The initial value is known only if the argument was not configured before its test value. A name counts as
+        // removed once it is empty.
+        let initial = if self.test_plan.name.as_deref() == Some(path) {
+            Some(Json::Null)
+        } else {
+            previous.is_null().then(|| select(before, keys))
+        };
         let stored = select(after, keys);
         let usual = Removal::usual(self.test_plan, path, self.style());
         let mut tried: Vec<(Vec<u8>, Write)> = Vec::new();
@@ -81,7 +89,46 @@ impl Experiment<'_> {
                 break;
             }
         }
+        let may_get_default = attribute.default.is_none() && !is_two_valued(attribute);
+        if may_get_default
+            && let Some(initial) = initial_as_sent
+            && is_usable_default(attribute, &initial)
+        {
+            let sent: Vec<Vec<u8>> = tried.into_iter().map(|(body, _)| body).collect();
+            argument.null = self.try_null(encoding, path, &initial, &sent).await;
+        }
         self.match_configuration_to_read(path, keys, &argument.value, &stored);
+    }
+
+    /// Sends null for the argument, unless that request is among the bodies that were `sent`. If that changes the value,
+    /// it sends the `initial` one again.
+    async fn try_null(
+        &mut self,
+        encoding: &Encoding,
+        path: &str,
+        initial: &Json,
+        sent: &[Vec<u8>],
+    ) -> Option<Write> {
+        let with_null = Encoding {
+            removal: Some(Removal::Null),
+            ..encoding.clone()
+        };
+        self.assume_configured(path, initial.clone());
+        let request = self
+            .update_request(&with_null, &[(path.to_owned(), Json::Null)])
+            .ok()?;
+        if self.is_object_lost() || sent.contains(&request.body) {
+            return None;
+        }
+        let write = self.update(&with_null, path, &Json::Null).await;
+        let has_changed = write.reads().is_some_and(|(before, after)| {
+            body::get(&self.decoded_read(before), path)
+                != body::get(&self.decoded_read(after), path)
+        });
+        if has_changed && !self.is_object_lost() {
+            self.update(encoding, path, initial).await;
+        }
+        Some(write)
     }
 
     /// Later updates are built from the configuration, so that must have the test value only if the server still does.
@@ -115,7 +162,7 @@ impl Experiment<'_> {
     }
 
     /// Whether a removal may be tried, as far as the model, the user's overrides and rejected creates show.
-    fn is_removable(&self, path: &str, attribute: &Attribute, previous: &Json) -> bool {
+    pub(super) fn is_removable(&self, path: &str, attribute: &Attribute, previous: &Json) -> bool {
         // `Needed` marks an optional attribute that some request requires.
         let is_needed_by_model =
             attribute.presence == Presence::Required || attribute.is(Fact::Needed);
@@ -152,11 +199,6 @@ fn removals(
         attribute.kind,
         Kind::String | Kind::List(_) | Kind::Set(_) | Kind::Map(_)
     );
-    let is_usable_default = |value: &Json| match attribute.kind {
-        Kind::Boolean | Kind::Integer | Kind::Number => value.is_boolean() || value.is_number(),
-        Kind::String => value.as_str().is_some_and(|text| !text.is_empty()),
-        _ => false,
-    };
     let mut ways = vec![
         Removal::Plain,
         Removal::Null,
@@ -164,7 +206,7 @@ fn removals(
         Removal::Initial,
     ];
     ways.retain(|removal| match removal {
-        Removal::Initial => initial.is_some_and(is_usable_default),
+        Removal::Initial => initial.is_some_and(|value| is_usable_default(attribute, value)),
         // With a `default`, a removal always sends that value.
         _ if attribute.default.is_some() => false,
         Removal::Empty => has_empty,
@@ -182,4 +224,12 @@ fn removals(
         _ => 2,
     });
     ways
+}
+
+fn is_usable_default(attribute: &Attribute, value: &Json) -> bool {
+    match attribute.kind {
+        Kind::Boolean | Kind::Integer | Kind::Number => value.is_boolean() || value.is_number(),
+        Kind::String => value.as_str().is_some_and(|text| !text.is_empty()),
+        _ => false,
+    }
 }

@@ -1,13 +1,16 @@
 //! Changes the test object's name to another that also has the run's token, and records the update like that of any
 //! other argument. It is the last update, because the object's URL may change with its name.
+//!
+//! An optional name is then removed like any other argument, if the object can be found without it.
 
 use super::Experiment;
+use super::encoding::Encoding;
 use super::list::After;
 use super::working_update::Update;
 use crate::body;
 use crate::plan::renamed;
-use crate::table::Argument;
-use serde_json::Value as Json;
+use crate::table::{Argument, is_found_without_name};
+use serde_json::{Value as Json, json};
 
 impl Experiment<'_> {
     pub(super) async fn rename(&mut self) {
@@ -32,18 +35,62 @@ impl Experiment<'_> {
         // After a rejection, an update without the new name shows whether the name is to blame.
         let control = self.repeat_without_change(path, &write).await;
         let is_stored = self.is_stored(path, &value, &write);
-        let argument = Argument {
+        let mut argument = Argument {
             value,
             control,
             update: Some(write),
             call: self.unmodelled_call(operation.as_ref()),
             ..Argument::default()
         };
-        self.table.arguments.insert(path.clone(), argument);
         if is_stored {
             self.compare_with_list(&self.object.clone(), After::Update)
                 .await;
+            self.remove_name(path, &mut argument, &self.encoding_for(operation))
+                .await;
         }
+        self.table.arguments.insert(path.clone(), argument);
+    }
+
+    /// Tries the ways of removing the name, and then gives it back.
+    async fn remove_name(&mut self, path: &str, argument: &mut Argument, encoding: &Encoding) {
+        let name = argument.value.clone();
+        let id = json!(self.context.server.object(self.object.index).id());
+        let is_removable = self
+            .test_plan
+            .attribute(path)
+            .is_some_and(|attribute| self.is_removable(path, attribute, &name));
+        if !is_removable
+            || !is_found_without_name(self.test_plan, &id, &self.table.token)
+            || self.generates_name(path).await
+        {
+            return;
+        }
+        self.measure_removals(path, &name, argument, encoding).await;
+        let is_removed = body::get(&self.object.instance.config, path).is_null();
+        if is_removed && !self.is_object_lost() {
+            self.update(encoding, path, &name).await;
+        }
+    }
+
+    /// Whether an object that is created without a name gets one. That is tried only if another value has its marker.
+    async fn generates_name(&mut self, path: &str) -> bool {
+        let (state, marker) = (
+            self.decoded_read(&self.object.read),
+            &self.object.instance.marker,
+        );
+        let mut configured = self.table.first_config().as_object().into_iter().flatten();
+        let is_marked_otherwise = configured
+            .any(|(other, _)| other != body::root(path) && body::is_marked(&state[other], marker));
+        let do_deletes_work =
+            self.table.twin.is_some() && self.context.stuck_count(&self.test_plan.type_name) == 0;
+        if !is_marked_otherwise || !do_deletes_work {
+            return false;
+        }
+        let Ok(object) = self.create_another(&[(path.to_owned(), Json::Null)]).await else {
+            return false;
+        };
+        self.discard(&object).await;
+        !body::is_blank(body::get(&self.decoded_read(&object.read), path))
     }
 
     /// `None` if the name has no marker to change, or is a part of the id that no update sends.

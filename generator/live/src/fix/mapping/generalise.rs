@@ -2,14 +2,14 @@
 //!
 //! | Added to `rack`, `site` and `van` | Written instead |
 //! | --- | --- |
-//! | `unwrap: data`, and no other resource was tested | `defaults: {unwrap: data}` |
+//! | `unwrap: data`, and there is no other resource | `defaults: {unwrap: data}` |
 //! | `attributes: {status: {from: status.value}}` | `rules: [{match: "{rack,site,van}:status", from: status.value}]` |
 
 use super::Fixer;
 use super::rules::SharedSettings;
-use crate::draft::Addition;
-use gen_model::model::Provider;
-use serde_json::{Value as Json, json};
+use crate::draft::{Addition, edit};
+use gen_model::model::{Attribute, AttributeMap, Provider, Reasons};
+use serde_json::Value as Json;
 
 /// Fewer equal entries are no pattern.
 const FEWEST: usize = 3;
@@ -22,20 +22,49 @@ impl Fixer<'_> {
     pub fn generalise(&mut self) {
         self.merge_into_defaults();
         let mut shared = SharedSettings::among(&self.additions);
-        self.suggested_rules = shared
+        let rules: Vec<(String, String)> = shared
             .iter()
             .filter_map(|settings| self.rule_for_untested(settings))
             .collect();
+        self.suggested_rules.extend(rules);
         shared.retain(|settings| settings.owners.len() >= FEWEST);
         self.merge_into_rules(&shared);
     }
 
+    /// A default applies to every resource, so it is written only if each has shown its need. If only the untested ones
+    /// have not, it is suggested.
     fn merge_into_defaults(&mut self) {
         let mut additions = self.additions.clone();
+        let mut notes: Vec<(String, String)> = Vec::new();
         for pattern in &self.additions {
-            additions = with_default(&additions, pattern, &self.measured).unwrap_or(additions);
+            let Some((owner, key)) = resource_key(pattern) else {
+                continue;
+            };
+            if let Some(merged) = with_default(&additions, pattern, &self.affected_by(key)) {
+                additions = merged;
+            } else if let Some(mut defaults) = with_default(&additions, pattern, &self.measured) {
+                defaults.retain(|addition| !additions.contains(addition));
+                let note = format!(
+                    "every tested resource needs this `{key}`; for those that were not tested, consider {}",
+                    edit::line(&defaults)
+                );
+                if notes.iter().all(|(_, known)| *known != note) {
+                    notes.push((format!("{}_{owner}", self.analysis.model.name), note));
+                }
+            }
         }
+        self.suggested_rules.extend(notes);
         self.rewrite(additions, has_same_resources);
+    }
+
+    /// The short names of the resources that a default for `key` would change. Without a delete, no object is ever gone.
+    fn affected_by(&self, key: &str) -> Vec<String> {
+        let resources = self.analysis.model.resources.iter();
+        resources
+            .filter(|(type_name, _)| !self.is_assumed(type_name))
+            .filter(|(_, resource)| key != "gone" || resource.operations.delete.is_some())
+            .map(|(type_name, _)| self.analysis.short(type_name).to_owned())
+            .collect()
     }
 
     /// A rule skips the attributes that it does not fit, so it is written only if it gives the provider that was tested.
@@ -46,7 +75,7 @@ impl Fixer<'_> {
             additions.retain(|addition| !settings.includes(addition));
             additions.push(settings.rule(&settings.owners));
         }
-        let is_merged = self.rewrite(additions, |old, new| decisions(old) == decisions(new));
+        let is_merged = self.rewrite(additions, behave_alike);
         if !is_merged && shared.len() > 1 {
             let (first, second) = shared.split_at(shared.len() / 2);
             self.merge_into_rules(first);
@@ -78,37 +107,40 @@ fn has_same_resources(old: &Provider, new: &Provider) -> bool {
     old.resources.keys().eq(new.resources.keys())
 }
 
-/// The resources and data sources, without the record of which line has decided what.
-fn decisions(model: &Provider) -> Json {
-    fn drop_reasons(value: &mut Json) {
-        match value {
-            Json::Object(members) => {
-                members.retain(|name, member| name != "reasons" || !member.is_array());
-                members.values_mut().for_each(drop_reasons);
-            }
-            Json::Array(elements) => elements.iter_mut().for_each(drop_reasons),
-            _ => {}
-        }
-    }
-    let resources = model
-        .resources
-        .iter()
-        .map(|(name, resource)| json!([name, *resource.attributes, resource.operations]));
-    let sources = model
-        .data_sources
-        .iter()
-        .map(|(name, source)| json!([name, *source.attributes]));
-    let mut decisions = Json::from_iter(resources.chain(sources));
-    drop_reasons(&mut decisions);
-    decisions
+/// Whether both have the same resources and data sources, whichever lines have decided them.
+fn behave_alike(old: &Provider, new: &Provider) -> bool {
+    let mut resources = old.resources.values().zip(new.resources.values());
+    let mut sources = old.data_sources.values().zip(new.data_sources.values());
+    has_same_resources(old, new)
+        && old.data_sources.keys().eq(new.data_sources.keys())
+        && resources.all(|(old, new)| {
+            old.operations == new.operations && are_alike(&old.attributes, &new.attributes)
+        })
+        && sources.all(|(old, new)| are_alike(&old.attributes, &new.attributes))
 }
 
-/// Returns `additions` with one default in place of those that equal `pattern`. A default applies to all resources, so
-/// each one that was tested (`measured`) must need it.
+fn are_alike(old: &AttributeMap, new: &AttributeMap) -> bool {
+    let mut pairs = old.values().zip(new.values());
+    old.keys().eq(new.keys())
+        && pairs.all(|(old, new)| old == new || without_reasons(old) == without_reasons(new))
+}
+
+fn without_reasons(attribute: &Attribute) -> Attribute {
+    let mut plain = attribute.clone();
+    plain.reasons = Reasons::default();
+    if let Some(members) = plain.kind.object_mut() {
+        for member in members.values_mut() {
+            *member = without_reasons(member);
+        }
+    }
+    plain
+}
+
+/// Returns `additions` with one default in place of those that equal `pattern`, if all these `resources` have one.
 fn with_default(
     additions: &[Addition],
     pattern: &Addition,
-    measured: &[String],
+    resources: &[String],
 ) -> Option<Vec<Addition>> {
     let (first_owner, key) = resource_key(pattern)?;
     if !DEFAULTS.contains(&key) {
@@ -125,7 +157,7 @@ fn with_default(
             .filter_map(resource_key)
             .any(|(owner, _)| owner == name)
     };
-    if equal.len() < FEWEST || !measured.iter().all(|name| is_owner(name)) {
+    if equal.len() < FEWEST || !resources.iter().all(|name| is_owner(name)) {
         return None;
     }
     let default = |key: &str, value: Json| Addition {

@@ -53,8 +53,7 @@ pub struct Fixer<'a> {
     /// How many of the actions in `additions` are saved in the overlay's file, which every analysis reads. A draft adds
     /// only the others, so that none is applied twice.
     saved_actions: usize,
-    /// The short names of the resources whose test object could be read. A default replaces equal additions
-    /// only if all of these resources have one.
+    /// The short names of the resources whose test object could be read.
     measured: Vec<String>,
     /// Pairs of a resource type and a note for its report, which suggests a rule for resources that were not tested.
     pub suggested_rules: Vec<(String, String)>,

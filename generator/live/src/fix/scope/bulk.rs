@@ -1,7 +1,10 @@
 //! Recognises the writes to a whole collection, which the live test does not try as alternatives. An id in the body does
 //! not confine one to the run's object, because a server may ignore the body of `DELETE /routers`.
 
+use super::calls::uses;
 use gen_input::openapi::{Api, Method, Operation, Shape};
+use gen_lower::infer::changes_existing;
+use gen_lower::report::Analysis;
 use gen_search::Family;
 use std::collections::BTreeSet;
 
@@ -18,6 +21,28 @@ pub(super) fn writes(api: &Api, family: &Family) -> BTreeSet<usize> {
         }
     }
     indexes
+}
+
+/// Whether the family's supposed create changes several objects of a resource that the provider has, as `PUT /routers`
+/// does beside `POST /routers`.
+pub(super) fn updates_resource(analysis: &Analysis, family: &Family) -> bool {
+    let api = &analysis.api;
+    let related: Vec<usize> = family
+        .operations()
+        .map(|operation| operation.index)
+        .collect();
+    let create = &api.operations[family.create.index];
+    analysis.model.resources.values().any(|resource| {
+        let mut steps = family.reads.iter().chain(&family.deletes);
+        if !steps.any(|step| uses(analysis, resource, step.index)) {
+            return false;
+        }
+        let own_create = analysis.documented(&resource.operations.create);
+        if own_create.is_some_and(|own| own.path == create.path) && is_bulk(api, create) {
+            return true;
+        }
+        changes_existing(api, family.create.index, &related)
+    })
 }
 
 /// Whether the operation replaces a collection, or does to it what another does to one of its objects.

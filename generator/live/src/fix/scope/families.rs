@@ -24,16 +24,6 @@ enum Reading {
     NounWithOperations,
 }
 
-pub(super) fn families(analysis: &Analysis) -> Vec<Family> {
-    best_families(analysis, reading)
-}
-
-/// The families for replaying a saved log of format 1, which must give the fixes that it first gave. The releases that
-/// wrote those logs preferred any family that can read and delete its objects.
-pub(super) fn families_of_format_1(analysis: &Analysis) -> Vec<Family> {
-    best_families(analysis, Family::is_complete)
-}
-
 fn reading(family: &Family) -> Reading {
     // The family of pets has such a word in `mint`. In the family of mints, that word names the objects.
     let has_word_beyond_name = !family.has_plain_create();
@@ -46,9 +36,9 @@ fn reading(family: &Family) -> Reading {
     }
 }
 
-/// Of the families that share a create, keeps those of the highest `rank`. A tie keeps several, and `planning` then
-/// assigns the last.
-fn best_families<R: Ord + Copy>(analysis: &Analysis, rank: fn(&Family) -> R) -> Vec<Family> {
+/// Of the families that share a create, keeps the most plausible. A tie keeps several, and `planning` then assigns the
+/// last.
+pub(super) fn families(analysis: &Analysis) -> Vec<Family> {
     let ignored = Ignored::new(analysis);
     let is_allowed = |index: usize| !ignored.has(&analysis.api.operations[index]);
     let mut families = gen_search::families(&analysis.api, is_allowed);
@@ -56,10 +46,10 @@ fn best_families<R: Ord + Copy>(analysis: &Analysis, rank: fn(&Family) -> R) -> 
     for family in &families {
         let best = best_by_create
             .entry(family.create.index)
-            .or_insert(rank(family));
-        *best = rank(family).max(*best);
+            .or_insert(reading(family));
+        *best = reading(family).max(*best);
     }
-    families.retain(|family| rank(family) == best_by_create[&family.create.index]);
+    families.retain(|family| reading(family) == best_by_create[&family.create.index]);
     families.iter_mut().for_each(Family::unwrap_rows);
     families
 }

@@ -15,7 +15,7 @@
 //! | Which resources are searched, and when? | `planning` |
 //! | Which operations belong to a create? | `families` |
 //! | Which unused creates are tested as resources? | `assumed` |
-//! | Which writes are withheld? | `actions`, `bulk`, `ignored` |
+//! | Which writes are withheld? | `actions`, `bulk`, `harmful`, `ignored` |
 //! | Which other writes may the experiment try? | `other_writes` |
 //! | Which operations can a run send in all, for `--dry-run` and the guard? | `calls` |
 //! | Which values does an operation take? | `names` |
@@ -30,6 +30,7 @@ mod assumed;
 mod bulk;
 mod calls;
 mod families;
+mod harmful;
 mod ignored;
 mod names;
 mod other_writes;
@@ -109,10 +110,13 @@ impl Searches {
 
     /// Records why no resource was found for the family's create.
     pub fn report(&self, family: &Family, why: &str) {
+        self.report_create(family.create.call(), why);
+    }
+
+    /// The same for the create with this method and path.
+    pub(crate) fn report_create(&self, call: String, why: &str) {
         let mut reasons = self.unresolved.borrow_mut();
-        reasons
-            .entry(family.create.call())
-            .or_insert_with(|| why.to_owned());
+        reasons.entry(call).or_insert_with(|| why.to_owned());
     }
 
     /// The reasons that [`Self::report`] has recorded, by the call of the create.

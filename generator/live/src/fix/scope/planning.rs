@@ -5,13 +5,10 @@
 //! | With `--fix`, its read or delete is only inferred (it is *pending*) | After a failure, before all else |
 //! | Without `--fix`, or the mapping names its read and delete, or it shares its create | After a failure, and after the experiment |
 //! | It needs a wait, or its family cannot read and delete an object | Never |
-//!
-//! The `plan_for_…` functions plan the replay of a saved log, as the release that wrote it did. The oldest logs have
-//! *format 1*.
 
 use super::calls::{modelled, uses};
-use super::families::{families, families_of_format_1};
-use super::{Searches, actions, assumed, bulk};
+use super::families::families;
+use super::{Searches, actions, assumed, bulk, harmful};
 use crate::draft::Rebuild;
 use gen_lower::infer::changes_existing;
 use gen_lower::report::Analysis;
@@ -21,12 +18,15 @@ use std::collections::BTreeSet;
 
 impl Searches {
     /// Plans the searches of a run with `--fix`. A create that no resource uses gets a temporary (*assumed*) mapping
-    /// entry, and the returned analysis includes those. `is_limited` means that the command line names resources.
-    pub fn plan(analysis: Analysis, rebuild: &Rebuild, is_limited: bool) -> (Self, Analysis) {
-        let nothing_logged = BTreeSet::new();
-        let (searches, analysis) =
-            Self::plan_families(families(&analysis), analysis, rebuild, &nothing_logged);
-        if is_limited {
+    /// entry, and the returned analysis includes those. `named` has the types on the command line.
+    pub fn plan(analysis: Analysis, rebuild: &Rebuild, named: &[String]) -> (Self, Analysis) {
+        let families = families(&analysis);
+        let mut searches = Self::default();
+        let mut candidates = searches.name_unused_creates(&analysis, &families, named);
+        candidates.retain(|(_, family)| !assumed::is_update_of_resource(&analysis, family));
+        let analysis = searches.assume_resources(analysis, rebuild, &candidates);
+        searches.assign_families(&analysis, &families);
+        if !named.is_empty() {
             // The user has not asked about the unused creates, so the report leaves them out.
             searches.unresolved.borrow_mut().clear();
         }
@@ -42,52 +42,13 @@ impl Searches {
         searches
     }
 
-    /// Plans for a log that has searches of the types `logged`, whose creates an earlier release may have chosen.
-    pub(crate) fn plan_for_log(
-        analysis: Analysis,
-        rebuild: &Rebuild,
-        logged: &BTreeSet<String>,
-    ) -> (Self, Analysis) {
-        Self::plan_families(families(&analysis), analysis, rebuild, logged)
-    }
-
-    /// Plans as the runs that wrote logs of format 1 did, which withheld no write: they tried actions and bulk
-    /// writes too.
-    pub(crate) fn plan_for_format_1(
-        analysis: Analysis,
-        rebuild: &Rebuild,
-        logged: &BTreeSet<String>,
-    ) -> (Self, Analysis) {
-        let families = families_of_format_1(&analysis);
-        let (mut searches, analysis) = Self::plan_families(families, analysis, rebuild, logged);
-        searches.withheld.clear();
-        (searches, analysis)
-    }
-
-    fn plan_families(
-        families: Vec<Family>,
-        analysis: Analysis,
-        rebuild: &Rebuild,
-        logged: &BTreeSet<String>,
-    ) -> (Self, Analysis) {
-        let mut searches = Self::default();
-        let mut candidates = searches.name_unused_creates(&analysis, &families);
-        candidates.retain(|(name, family)| {
-            // A log must stay readable, even if this release would not have searched that create.
-            let is_logged = logged.contains(&format!("{}_{name}", analysis.model.name));
-            is_logged || !assumed::is_update_of_resource(&analysis, family)
-        });
-        let analysis = searches.assume_resources(analysis, rebuild, &candidates);
-        searches.assign_families(&analysis, &families);
-        (searches, analysis)
-    }
-
     /// Chooses a resource name for each unused create that can be tested, and reports why the others cannot. One that
     /// gets no name is left out without a report: no name is free, or a resource already manages the same objects.
     fn name_unused_creates<'a>(
         &self,
         analysis: &Analysis,
         families: &'a [Family],
+        requested: &[String],
     ) -> Vec<(String, &'a Family)> {
         let creates = BTreeSet::from_iter(families.iter().map(|family| family.create.index));
         let mut named = Vec::new();
@@ -95,6 +56,11 @@ impl Searches {
             // Without a read and a delete, nothing suggests a resource that the user might miss.
             let is_lone_post = family.reads.is_empty() && family.deletes.is_empty();
             if is_lone_post || !assumed::lacks_resource(analysis, family) {
+                continue;
+            }
+            if harmful::is_held_back(analysis, family, requested)
+                || bulk::updates_resource(analysis, family)
+            {
                 continue;
             }
             if let Some(why) = why_untestable(analysis, family) {

@@ -91,6 +91,27 @@ pub fn replay(
     Ok(finish_search(context, fixer, type_name, &family, structure).unwrap_or_default())
 }
 
+/// The create of a saved search, if the document has that, and a run would no longer search these operations for the type.
+pub fn outdated_create(
+    context: &Context,
+    fixer: &Fixer,
+    type_name: &str,
+    entries: &[Entry],
+) -> Option<String> {
+    let family = context.options.searches.logged_family(type_name);
+    if family.is_some_and(|family| Log::of(family, entries).is_ok()) {
+        return None;
+    }
+    let create = entries.first()?.operation();
+    let mut calls = fixer
+        .analysis
+        .api
+        .operations
+        .iter()
+        .map(|known| known.call());
+    calls.find(|call| call == create)
+}
+
 /// Sends the search's requests. Returns their log, and why no object could be created, if so.
 async fn send_requests(
     context: &Context<'_>,

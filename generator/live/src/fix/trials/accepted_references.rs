@@ -1,43 +1,62 @@
-//! Finds the `reference` lines for the targets that no page names yet, once the server has accepted their ids.
+//! Finds the `reference` lines for the targets that no page names yet.
 //!
-//! The test creates a shelf for the string `shelf`. If a read then shows its key, `--fix` writes
-//! `shelf: {reference: shelf.id}`, so that the page names the target too.
+//! The test creates a shelf for the string `shelf`. If a read then shows its key, and the server refuses the key of a
+//! deleted shelf, `--fix` writes `shelf: {reference: shelf.id}`, so that the page names the target too. After only the
+//! first, a note suggests the line.
 
-use super::{Kind, Line, ResourceTest};
+use super::ResourceTest;
 use crate::body;
 use crate::fix::derive::Fix;
+use crate::fix::experiment::rejects_missing_target;
 use crate::outcome::Step;
 use crate::plan::TestPlan;
 use tfsdk_conventions::id;
 
 impl ResourceTest<'_, '_> {
     /// They change no request, so they get no trial.
-    pub(super) fn accepted_references(&self) -> Vec<Fix> {
-        if self.is_stopped() {
-            return Vec::new();
-        }
+    pub(super) async fn accepted_references(&mut self) -> Vec<Fix> {
         let Some(test_plan) = self.test_plan() else {
             return Vec::new();
         };
         let mut fixes = Vec::new();
         for path in test_plan.references.keys() {
-            if self.has_stored_target(&test_plan, path) {
-                fixes.extend(self.reference_line(&test_plan, path));
+            let Some(mut fix) = self.reference_line(&test_plan, path) else {
+                continue;
+            };
+            if self.is_stopped()
+                || !self.has_stored_target(&test_plan, path)
+                || !self.may_add_without_trial(&fix)
+            {
+                continue;
+            }
+            if self.checks_target(path).await {
+                fix.evidence += ", and not that of a deleted one";
+                fixes.push(fix);
+            } else {
+                fix.evidence += ", but may take any value";
+                let note = self.suggestion(&fix);
+                self.best.outcome.note(note);
             }
         }
-        let fixer = self.fixer.borrow();
-        fixes.retain(|fix| fixer.may_write() && fixer.can_add(self.type_name, fix));
-        drop(fixer);
-        let mut lines = self.best.lines.clone();
-        lines.extend(
-            fixes
-                .iter()
-                .map(|fix| Line::new(fix.clone(), Kind::Observed)),
-        );
-        if fixes.is_empty() || self.rebuild(&lines).is_none() {
-            return Vec::new();
-        }
         fixes
+    }
+
+    async fn checks_target(&self, path: &str) -> bool {
+        let analysis = &self.best.analysis;
+        let Ok(test_plans) = self.context.test_plans(analysis, self.type_name) else {
+            return false;
+        };
+        let may_create = !self.context.effort.is_quick
+            && self.best.outcome.is_proven(Step::Destroy, "")
+            && self.may_start_trial();
+        may_create
+            && Box::pin(rejects_missing_target(
+                self.context,
+                analysis,
+                &test_plans,
+                path,
+            ))
+            .await
     }
 
     /// Whether a read has shown the key of a test object, and no value of the overrides, in the argument.
@@ -73,7 +92,7 @@ impl ResourceTest<'_, '_> {
             return None;
         }
         let (name, key) = (model.without_prefix(&used.type_name), &used.attribute);
-        let evidence = format!("the server has accepted the `{key}` of a new `{name}`");
+        let evidence = format!("the server has stored the `{key}` of a new `{name}`");
         Some(Fix::attribute(
             &address,
             "reference",

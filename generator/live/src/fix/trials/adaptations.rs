@@ -139,6 +139,7 @@ impl ResourceTest<'_, '_> {
             !self.has_had_its_trial(fix)
                 && self.is_adapted(fix, outcome)
                 && fixer.can_add(self.type_name, fix)
+                && self.objection(fix).is_none()
         });
         fixes
     }

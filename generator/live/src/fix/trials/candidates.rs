@@ -123,11 +123,11 @@ impl ResourceTest<'_, '_> {
             self.best = trial;
             return true;
         }
-        let result = describe(&trial.outcome, lost.unwrap_or(key));
-        self.note_unhelpful(
-            line,
-            describe_loss(result, &trial.outcome, &self.best.outcome),
-        );
+        let result = match lost {
+            Some(lost) => describe_loss(&line.fix, lost, &trial.outcome, &self.best.outcome),
+            None => describe(&trial.outcome, key),
+        };
+        self.note_unhelpful(line, result);
         false
     }
 

@@ -24,7 +24,7 @@ impl ResourceTest<'_, '_> {
             } else {
                 format!("{child}.{argument}")
             };
-            let evidence = format!("its delete has also deleted a `{}`", self.type_name);
+            let evidence = format!("after its delete, a read missed its `{}`", self.type_name);
             let appended = Fix::new(
                 &["on_destroy", "cascades_to", "-"],
                 name.as_str(),

@@ -1,7 +1,7 @@
 //! Ends the live test of one resource: decides which lines of the best trial are written, and builds the result.
 //!
-//! Under `--fix`, a `clear` that has helped is written, but a line that is only advice is not. The lifecycle then runs
-//! again with the written lines alone, so that the result describes the mapping as it is.
+//! Under `--fix`, a `clear` that has helped is written, but a line that is only advice or lacks its proof is not. The
+//! lifecycle then runs again with the written lines alone, so that the result describes the mapping as it is.
 
 use super::line::is_about;
 use super::routes::Routes;
@@ -54,6 +54,7 @@ impl ResourceTest<'_, '_> {
         // These two may take back lines that were added without a trial.
         self.check_observed().await;
         self.check_routes().await;
+        self.judge_lines();
         let with_all_lines = self.best.clone();
         let writable = self.writable_lines();
         if writable.len() < with_all_lines.lines.len() {
@@ -63,7 +64,8 @@ impl ResourceTest<'_, '_> {
         let (mut fixes, shown) = (self.fixes_to_write(), self.shown_lines());
         fixes.retain(|fix| !shown.iter().any(|narrower| narrower.overlaps(fix)));
         fixes.extend(shown);
-        fixes.extend(self.accepted_references());
+        fixes.extend(self.sensitive_lines());
+        fixes.extend(Box::pin(self.accepted_references()).await);
         fixes.extend(Box::pin(self.check_example()).await);
         self.context
             .add_to_log(self.type_name, || Observed::written(&fixes));
@@ -119,6 +121,7 @@ impl ResourceTest<'_, '_> {
         let is_writable = |line: &&Line| {
             fixer.may_write()
                 && line.kind != Kind::Advice
+                && self.objection(&line.fix).is_none()
                 && !self.may_replace_needlessly(&line.fix)
                 && fixer.can_add(self.type_name, &line.fix)
         };

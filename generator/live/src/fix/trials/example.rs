@@ -9,7 +9,7 @@
 //! `--fix` writes the corrected arguments as `docs.example`. Other runs have the line in a note. No check fails for it,
 //! because the provider is not at fault.
 
-use super::{Kind, Line, ResourceTest};
+use super::ResourceTest;
 use crate::body;
 use crate::fix::derive::Fix;
 use crate::fixture::Fixture;
@@ -57,7 +57,7 @@ impl ResourceTest<'_, '_> {
         }
         let evidence = format!("the page's example {}", faults.join(", and "));
         let fix = Fix::new(&["docs", "example"], arguments, &evidence);
-        if self.may_write_example(&fix) {
+        if self.may_add_without_trial(&fix) {
             return Some(fix);
         }
         let note = format!(
@@ -66,16 +66,6 @@ impl ResourceTest<'_, '_> {
         );
         self.best.outcome.note(note);
         None
-    }
-
-    fn may_write_example(&self, fix: &Fix) -> bool {
-        let is_writable = {
-            let fixer = self.fixer.borrow();
-            fixer.may_write() && fixer.can_add(self.type_name, fix)
-        };
-        let mut lines = self.best.lines.clone();
-        lines.push(Line::new(fix.clone(), Kind::Observed));
-        is_writable && self.rebuild(&lines).is_some()
     }
 
     async fn corrected_example(&self) -> Option<Example> {

@@ -45,7 +45,7 @@ impl ResourceTest<'_, '_> {
             for (fix, mut result) in causes {
                 // What the dropped lines had fixed can be credited to a line only if it was dropped alone.
                 if harmful.len() == 1 {
-                    result = describe_loss(result, &worse.outcome, &self.best.outcome);
+                    result = describe_loss(&fix, lost_check, &worse.outcome, &self.best.outcome);
                 }
                 self.note_unhelpful(worse.lines.iter().find(|line| line.fix == fix)?, result);
             }

@@ -24,7 +24,8 @@
 //! | Do two types own one value? | `conflicts` |
 //! | Does the delete of a parent take the object? | `cascades` |
 //! | Does the example on the page work? | `example` |
-//! | Which lines are written? | `conclusion` |
+//! | Which attributes hold secrets? | `credentials` |
+//! | Which lines are written? | `conclusion`, `objections` |
 //! | What does the report say of the others? | `remedies`, `missed_proofs`, `unwritten`, `optional_lines`, `describe` |
 //! | Which checks does the user accept or skip, or declare in the mapping? | `overrides` |
 //! | Might an unused operation update or delete the object? | `unused_operations`, `unproven_replacements` |
@@ -44,6 +45,7 @@ mod cascades;
 mod conclusion;
 mod concurrency;
 mod conflicts;
+mod credentials;
 mod derived;
 mod describe;
 mod effect;
@@ -53,6 +55,7 @@ mod groups;
 mod harmful;
 mod line;
 mod missed_proofs;
+mod objections;
 mod observed;
 mod optional_lines;
 mod overrides;
@@ -105,6 +108,10 @@ struct ResourceTest<'a, 'f> {
     conflicts: RefCell<Vec<Conflict>>,
     /// The `Outcome::cascades` of all lifecycles.
     cascades: RefCell<BTreeSet<(String, String)>>,
+    /// The `Outcome::credentials` of all lifecycles.
+    credentials: RefCell<BTreeSet<String>>,
+    /// What earlier experiments had against each line of that time. One that runs with a line cannot judge it.
+    objections: Vec<(Fix, Option<String>)>,
     /// The latest test plan, with the model that it is for.
     test_plan: RefCell<Option<(Rc<Analysis>, Option<TestPlan>)>>,
     /// The trial with only the user's mapping and observed lines. `None` until it has run, which it never does if a
@@ -171,6 +178,8 @@ pub async fn run(
         updated: RefCell::default(),
         conflicts: RefCell::default(),
         cascades: RefCell::default(),
+        credentials: RefCell::default(),
+        objections: Vec::new(),
         test_plan: RefCell::default(),
         baseline: None,
         without_derived: WithoutDerived::Unknown,

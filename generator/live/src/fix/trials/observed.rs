@@ -88,6 +88,7 @@ impl ResourceTest<'_, '_> {
     async fn run_experiment_once(&mut self, extent: Extent) -> Result<(), String> {
         // The search has set this flag, so it must outlive the table that the experiment replaces.
         let is_searched = self.table.is_searched;
+        self.judge_lines();
         self.table = self.measure(extent).await?;
         self.table.is_searched = is_searched;
         self.context.add_to_log(self.type_name, || {

@@ -4,6 +4,7 @@
 
 use super::{Kind, Line, ResourceTest, fixes};
 use crate::draft::Addition;
+use crate::fix::derive::proofs::outputs;
 use crate::fix::derive::{self, Fix};
 use crate::outcome::{Cell, KeptBy, Step};
 use crate::plan::{TestPlan, is_stated};
@@ -143,7 +144,24 @@ impl ResourceTest<'_, '_> {
 
     fn is_writable(&self, fix: &Fix) -> bool {
         let fixer = self.fixer.borrow();
-        fixer.may_write() && fixer.can_add(self.type_name, fix)
+        fixer.may_write() && fixer.can_add(self.type_name, fix) && self.holds_with_children(fix)
+    }
+
+    /// Whether a line for an output holds beyond the test's objects, which are empty. True for any other line.
+    fn holds_with_children(&self, fix: &Fix) -> bool {
+        let (Some(name), output_updates) =
+            (fix.attribute_path(), &self.best.outcome.output_updates)
+        else {
+            return true;
+        };
+        let Some(updates) = output_updates.get(name) else {
+            return true;
+        };
+        let token = &self.context.server.token;
+        match fix.value_of("stable") {
+            Some(_) => outputs::proves_stable(name, updates, token),
+            None => outputs::proves_sources(name, updates, token),
+        }
     }
 
     /// The lines with `volatile` that this run does not write.
@@ -172,7 +190,7 @@ impl ResourceTest<'_, '_> {
             // The key `-` appends to the list.
             keys: vec!["rules".to_owned(), "-".to_owned()],
             value: json!({"match": format!("{resource}:{pattern}"), "stable": true}),
-            evidence: "no tested update changed these outputs; `stable` keeps them from being \"known after apply\"".to_owned(),
+            evidence: "no tested update changed these outputs; `stable` keeps them from being \"known after apply\", unless they count or sum up other objects".to_owned(),
         })
     }
 }
@@ -196,7 +214,7 @@ fn stable_line(name: &str) -> Fix {
         name,
         "stable",
         true,
-        "no update of any argument has changed it",
+        "an id, name or address that stayed in an update of each argument",
     )
 }
 

@@ -160,12 +160,12 @@ impl ResourceTest<'_, '_> {
                 .outcome
                 .losses(&without.outcome)
                 .find(is_caused_by_line);
-            match lost.map(|key| describe(&with.outcome, key)) {
-                Some(result) if fixes.len() == 1 => self.note_unhelpful(
-                    &line,
-                    describe_loss(result, &with.outcome, &without.outcome),
-                ),
-                Some(result) => self.note_unhelpful(&line, result),
+            match lost {
+                Some(key) if fixes.len() == 1 => {
+                    let result = describe_loss(&line.fix, key, &with.outcome, &without.outcome);
+                    self.note_unhelpful(&line, result);
+                }
+                Some(key) => self.note_unhelpful(&line, describe(&with.outcome, key)),
                 // It may help once something else is repaired.
                 None => self.set_aside.push(line),
             }

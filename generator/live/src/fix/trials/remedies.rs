@@ -60,9 +60,14 @@ impl ResourceTest<'_, '_> {
 
     fn suggestions(&self, lines: &[Line]) -> Vec<Addition> {
         let fixer = self.fixer.borrow();
-        lines
-            .iter()
-            .flat_map(|line| fixer.additions_for(self.type_name, &line.suggestion()))
-            .collect()
+        let mut additions = Vec::new();
+        for line in lines {
+            let mut fix = line.suggestion();
+            if let Some(objection) = self.objection(&line.fix) {
+                fix.evidence += &format!("; but {objection}");
+            }
+            additions.extend(fixer.additions_for(self.type_name, &fix));
+        }
+        additions
     }
 }

@@ -106,7 +106,8 @@ impl ResourceTest<'_, '_> {
         cells
     }
 
-    /// The lines for one check. One that has helped another resource comes first, unless it is a last resort.
+    /// The lines for one check. One that has helped another resource comes first, unless it is a last resort, and
+    /// one that could only be suggested comes last.
     fn lines_for(&self, proposals: &Proposals, key: &Key, cell: &Cell) -> Vec<Line> {
         let mut lines = Vec::<Line>::new();
         if matches!(cell, Cell::Failed(_)) {
@@ -122,7 +123,10 @@ impl ResourceTest<'_, '_> {
             });
         }
         let fixer = self.fixer.borrow();
-        lines.sort_by_key(|line| is_last_resort(&line.fix) || !fixer.has_accepted(&line.fix));
+        lines.sort_by_cached_key(|line| {
+            let is_unlikely = is_last_resort(&line.fix) || !fixer.has_accepted(&line.fix);
+            (self.objection(&line.fix).is_some(), is_unlikely)
+        });
         lines
     }
 

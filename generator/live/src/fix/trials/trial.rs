@@ -145,6 +145,9 @@ impl ResourceTest<'_, '_> {
         self.check_smallest_create(analysis, &adjustments_before, &mut outcome);
         self.conflicts.borrow_mut().append(&mut outcome.conflicts);
         self.cascades.borrow_mut().append(&mut outcome.cascades);
+        self.credentials
+            .borrow_mut()
+            .append(&mut outcome.credentials);
         let updated = outcome
             .cells
             .keys()

@@ -85,7 +85,7 @@ impl ResourceTest<'_, '_> {
         }
     }
 
-    fn suggestion(&self, fix: &Fix) -> String {
+    pub(super) fn suggestion(&self, fix: &Fix) -> String {
         format!("consider {}  # {}", self.line_text(fix), fix.evidence)
     }
 

@@ -14,12 +14,15 @@
 //! | Does its place often hold a secret? | `free_values` |
 //! | Does it repeat a hidden argument? | `copies` |
 //! | Which of those are hidden? | `hiding` |
+//! | Does a server's value have the form of a secret? | `secret_text`, `credential` |
 
 mod admission;
 mod copies;
+pub mod credential;
 mod free_values;
 mod hiding;
 mod key_material;
+pub mod secret_text;
 mod wording;
 
 use admission::as_admission;

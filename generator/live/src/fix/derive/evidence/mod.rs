@@ -5,13 +5,16 @@
 //! | Did an update or a create store its test value? | `stored` |
 //! | Where does a read return that value, and does the provider find it? | `sighting` |
 //! | Which requests clear it? | `removals` |
+//! | Is null a state of its own? | `nulls` |
 //! | Does an update of another argument change it? | `side_effects` |
 
+mod nulls;
 mod removals;
 mod side_effects;
 mod sighting;
 mod stored;
 
+pub use nulls::{is_two_valued, lost_null, stores_null};
 pub use removals::{usual_removal, working_removals};
 pub use side_effects::side_effects;
 pub use sighting::{Sighting, has_wire_form, is_returned_elsewhere, sighting, sightings};

@@ -9,6 +9,7 @@ use super::sighting;
 use crate::fix::derive::Facts;
 use crate::table::trace::select;
 use crate::table::{Removal, Style};
+use serde_json::Value as Json;
 use std::collections::BTreeSet;
 
 /// The removal that the provider tries first with the current model; `None` if it keeps the value.
@@ -26,14 +27,17 @@ pub fn working_removals(facts: &Facts, path: &str) -> Option<BTreeSet<Removal>> 
     let trace = sighting(facts, path)?.trace;
     let keys = trace.keys()?;
     let (before_test_value, _) = argument.update.as_ref()?.reads()?;
-    // If the first object had the argument, its value without one is unknown.
-    let initial = (!facts.is_configured(path)).then(|| select(before_test_value, keys));
+    // If the first object had the argument, its value without one is unknown. A name counts as removed once it is empty.
+    let initial = if facts.test_plan.name.as_deref() == Some(path) {
+        Some(Json::Null)
+    } else {
+        (!facts.is_configured(path)).then(|| select(before_test_value, keys))
+    };
     let attribute = facts.attribute(path)?;
     let mut working = BTreeSet::new();
     for (removal, write) in &argument.removals {
-        // Clearing a map or a free-form object may leave its keys. Logs of format 1 are replayed without that check.
-        let leaves_keys =
-            !facts.table.is_of_format_1 && argument.keeps_keys(attribute, keys, write);
+        // Clearing a map or a free-form object may leave its keys.
+        let leaves_keys = argument.keeps_keys(attribute, keys, write);
         if write.restores(keys, initial.as_ref()) && !leaves_keys {
             working.insert(*removal);
         }

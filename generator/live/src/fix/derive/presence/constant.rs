@@ -1,7 +1,7 @@
 //! Decides whether an argument's initial value may become its `default`, which every user of the provider then gets.
 //!
 //! The value must be the same in each new object, and must not belong to the tested account: `retries: 3` may, and
-//! `owner_id: 7` or `region: fra` may not.
+//! `owner_id: 7` or `region: fra` may not. Nor may any value if null has a meaning of its own.
 
 use super::optional_argument::OptionalArgument;
 use crate::body::is_blank;
@@ -53,6 +53,9 @@ impl OptionalArgument<'_> {
     }
 
     fn suits_every_user(&self, least: Constancy) -> bool {
-        self.constancy >= least && !self.is_account_specific && !self.is_time
+        self.constancy >= least
+            && !self.is_account_specific
+            && !self.is_time
+            && !self.has_null_state
     }
 }

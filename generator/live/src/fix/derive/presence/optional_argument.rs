@@ -32,6 +32,12 @@ pub(super) struct OptionalArgument<'a> {
     /// Its value in a new object without it; `None` if every new object had it configured.
     pub initial: Option<Json>,
     pub constancy: Constancy,
+    /// Whether an object may have null in place of `initial`, which a default would leave without a configuration.
+    pub has_null_state: bool,
+    /// Whether an update has set it to null.
+    pub stores_null: bool,
+    /// Whether it is the name that every test object has.
+    pub is_name: bool,
     /// Whether an update of another argument has changed it.
     pub changes_with_others: bool,
     /// The ways of clearing it that worked; `None` if none was tried.
@@ -77,7 +83,7 @@ impl OptionalArgument<'_> {
             let reset = self.entry(
                 "clear",
                 "reset",
-                "the server derives it from other arguments",
+                "an update of another argument has changed it",
             );
             return Some(reset.and(&["attributes", &self.path, "volatile"], true));
         }
@@ -133,8 +139,9 @@ impl OptionalArgument<'_> {
         if self.usual_removal.is_some_and(|usual| self.works(usual)) {
             return None;
         }
-        // The server may fill in a value that every new object had configured.
-        if self.is_optional_computed() && self.initial.is_none() {
+        // The server may fill in a value that every new object had configured. If it does so for a name, the experiment
+        // has tried no removal.
+        if self.is_optional_computed() && self.initial.is_none() && !self.is_name {
             return None;
         }
         // Null is not `false` to the server's other clients, so a boolean prefers its initial value.
@@ -151,7 +158,7 @@ impl OptionalArgument<'_> {
         } else if self.works(Removal::Plain) && self.is_optional_computed() && !self.is_time {
             // Omitting it works, but a computed argument keeps its value. A time stays computed: the server may set it
             // later.
-            Some(self.entry("optional", true, "it is empty unless it is configured"))
+            Some(self.entry("optional", true, "an update without it has cleared it"))
         } else if self.works(Removal::Initial) {
             self.constant_default()
         } else {

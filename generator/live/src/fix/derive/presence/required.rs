@@ -22,12 +22,7 @@ pub fn needs(facts: &Facts) -> Vec<Need> {
         let Some(attribute) = facts.attribute(path) else {
             continue;
         };
-        // In a log of format 1, any mapping entry for the attribute has prevented the fix.
-        let is_decided = if facts.table.is_of_format_1 {
-            attribute.is_mapped()
-        } else {
-            is_stated(attribute, &clearing_keys())
-        };
+        let is_decided = is_stated(attribute, &clearing_keys());
         if attribute.presence != Presence::Required && !is_decided {
             let evidence = "the server rejects a create without it";
             needs.push(Fix::attribute(path, "required", true, evidence).into());

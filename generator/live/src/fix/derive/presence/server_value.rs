@@ -6,6 +6,7 @@
 //! | An object, of which the server fills in only some members | `default: {}` |
 //! | A new object has `3`, and only sending `3` restores that | `default: 3` |
 //! | Null, an empty value or omitting it restores the value | `clear: reset` |
+//! | A removal stores null, or none was tried | `clear: reset`, so that the provider still sends it |
 //! | Nothing restores it | `default: server` |
 //!
 //! There is no fix if the model already has the argument as optional and computed, and removes it in a way that works.
@@ -14,6 +15,7 @@
 //! none. `usual_removal` is the way that the provider tries first.
 
 use super::optional_argument::OptionalArgument;
+use crate::body::is_blank;
 use crate::fix::derive::Fix;
 use crate::plan::{is_argument, is_setting};
 use crate::table::Removal;
@@ -23,7 +25,11 @@ use serde_json::{Value as Json, json};
 impl OptionalArgument<'_> {
     /// `None` if the model is right.
     pub(super) fn for_server_value(&self, initial: &Json) -> Option<Fix> {
-        let evidence = "the server fills in a value";
+        let evidence = if is_blank(initial) && self.changes_with_others {
+            "an update of another argument has given it a value"
+        } else {
+            "a new object without it has a value"
+        };
         // No update can restore a create-only value.
         if self.attribute.replaces {
             return (!self.is_optional_computed()).then(|| self.left_to_server(evidence));
@@ -32,7 +38,7 @@ impl OptionalArgument<'_> {
             return Some(self.entry(
                 "default",
                 json!({}),
-                "the server fills in some of its nested attributes",
+                "a new object has some of its nested attributes",
             ));
         }
         // The provider already plans a default for it.
@@ -53,12 +59,25 @@ impl OptionalArgument<'_> {
             self.left_to_server(evidence)
         } else if self.can_reset() {
             self.entry("clear", "reset", evidence)
-        } else if self.working_removals.is_some() {
-            // A request that does not work would only add an error to each removal.
-            self.left_to_server("the server fills in a value, and no request makes it do so again")
+        } else if self.working_removals.is_none() {
+            self.for_untried_removal(evidence)
+        } else if self.stores_null {
+            let evidence = format!("{evidence}, and a removal has stored null");
+            self.entry("clear", "reset", &evidence)
         } else {
-            self.left_to_server(evidence)
+            // A request that does not work would only add an error to each removal.
+            self.left_to_server(&format!("{evidence}, and no removal has restored that"))
         })
+    }
+
+    /// That the server keeps a removed value would be a guess, so the provider goes on sending the removal. A member has no
+    /// removal of its own while its object is sent as a whole.
+    fn for_untried_removal(&self, evidence: &str) -> Fix {
+        if self.path.contains('.') {
+            self.left_to_server(evidence)
+        } else {
+            self.entry("clear", "reset", evidence)
+        }
     }
 
     /// Whether only a request with the initial value itself is known to restore it.
@@ -96,7 +115,7 @@ impl OptionalArgument<'_> {
         // A create would send `{}`, which a server may resolve to any object if this is a reference.
         let may_be_reference =
             !self.has_writable_member || members.get("id").is_some_and(is_argument);
-        if may_be_reference || has_member(Presence::Required) {
+        if may_be_reference || has_member(Presence::Required) || self.stores_null {
             return false;
         }
         if self.attribute.presence == Presence::Optional {

@@ -4,6 +4,8 @@
 //! | --- | --- |
 //! | `host` was the same before and after each update | `stable: true` |
 //! | `slug` changed in updates of `name`, and stayed in an update of each other argument | `volatile: {with: name}` |
+//!
+//! `proofs::outputs` decides whether such a line holds for objects with children too.
 
 use super::time::is_time;
 
@@ -130,6 +132,8 @@ mod tests {
         let update = |(arguments, effect): &(&str, Effect)| OutputUpdate {
             arguments: arguments.split(' ').map(str::to_owned).collect(),
             effect: *effect,
+            value: "a".into(),
+            id: Vec::new(),
         };
         let updates: Vec<OutputUpdate> = updates.iter().map(update).collect();
         let arguments = BTreeSet::from(["name", "note", "size"]);

@@ -15,7 +15,7 @@ use super::keyword::{is_account_specific, is_keyword, is_no_id};
 use super::optional_argument::OptionalArgument;
 use super::time::is_time;
 use crate::fix::derive::evidence::{
-    is_stored_by_update, side_effects, usual_removal, working_removals,
+    is_stored_by_update, lost_null, side_effects, stores_null, usual_removal, working_removals,
 };
 use crate::fix::derive::facts::has_own_property;
 use crate::fix::derive::proposal::clearing_keys;
@@ -189,26 +189,26 @@ fn observe<'a>(
     } = candidate;
     let first = values.first;
     let table = facts.table;
-    // A log of format 1 must replay to the fixes that it first gave, without the observations that came later.
-    let has_new_rules = !table.is_of_format_1;
     let argument = table.arguments.get(&path);
     let initial = initial_value(facts, &path, values);
     let may_be_id =
         initial.as_ref().is_some_and(Json::is_number) && may_refer(facts, &path, attribute, first);
     let changes_with_others = derived.contains(&path);
+    let loses_null = |default: &Json| lost_null(facts, &path, attribute, default).is_some();
     OptionalArgument {
+        has_null_state: initial.as_ref().is_some_and(loses_null),
+        stores_null: stores_null(facts, &path),
+        is_name: facts.test_plan.name.as_ref() == Some(&path),
         initial,
         constancy: match changes_with_others {
             true => Constancy::Varies,
             false => constancy_in_new_objects(facts, &path, values),
         },
         changes_with_others,
-        is_copied: has_new_rules && first.is_string() && facts.has_token(first),
-        is_keyword: has_new_rules
-            && !facts.test_plan.is_reference(&path)
-            && is_keyword(&path, attribute, first),
-        is_account_specific: may_be_id || (has_new_rules && is_account_specific(&path, first)),
-        is_time: has_new_rules && is_time(&path, attribute),
+        is_copied: first.is_string() && facts.has_token(first),
+        is_keyword: !facts.test_plan.is_reference(&path) && is_keyword(&path, attribute, first),
+        is_account_specific: may_be_id || is_account_specific(&path, first),
+        is_time: is_time(&path, attribute),
         // The server has stored a generated text: removals are tried only after an update has stored the test value.
         is_free_text: argument.is_some_and(|argument| {
             facts.has_token(&argument.value) && !argument.removals.is_empty()
@@ -226,7 +226,7 @@ fn constancy_in_new_objects(facts: &Facts, path: &str, values: Values) -> Consta
     let Values { first, second, .. } = values;
     // `None` if no create has tested whether the value depends on the other arguments.
     let follows_others = facts.table.follows_others.get(path).copied();
-    let differs_in_second = !facts.table.is_of_format_1 && !second.is_null() && first != second;
+    let differs_in_second = !second.is_null() && first != second;
     let is_same_in_second = match facts.table.twin {
         Some(_) => first == second && !facts.has_token(first),
         // Without a second object, only a boolean is sure not to be generated.
@@ -281,9 +281,6 @@ fn initial_member(facts: &Facts, path: &str, parent: &str) -> Json {
 
 /// Whether a number may be the id of another object: `owner_id: 7` may, and `owner_id: 0` stands for none.
 fn may_refer(facts: &Facts, path: &str, attribute: &Attribute, value: &Json) -> bool {
-    if facts.table.is_of_format_1 {
-        return path.ends_with("id");
-    }
     let is_reference = facts.test_plan.is_reference(path) || number_may_refer(path, attribute);
     is_reference && !is_no_id(value)
 }

@@ -6,20 +6,15 @@
 //! | The computed `title`, which is where responses have the argument `name` | First `name: {from: title}` |
 //! | The optional `password_hash`, along with `password` | `default: server` and `volatile: true` |
 
-use crate::body;
 use crate::fix::derive::evidence::side_effects;
 use crate::fix::derive::proposal::clearing_keys;
 use crate::fix::derive::{Facts, Fix, Need};
 use crate::plan::is_stated;
-use gen_model::model::{Attribute, Kind, PlanRule, Presence};
+use gen_model::model::{Attribute, PlanRule, Presence};
 
 /// Proposes `volatile` for the server's attributes whose prior value plans keep, although an update changes them.
 pub fn needs(facts: &Facts) -> Vec<Need> {
     let mut changed = side_effects(facts);
-    // A log of format 1 must replay to the fixes that it first gave, which left out the members of lists.
-    if facts.table.is_of_format_1 {
-        changed.retain(|path| !is_inside_list(facts, path));
-    }
     // Only the experiment's own finding (`moves_id`) says whether an update gives the object another id.
     let id = facts.resource.key();
     match id {
@@ -46,11 +41,6 @@ pub fn needs(facts: &Facts) -> Vec<Need> {
         }
     }
     needs
-}
-
-fn is_inside_list(facts: &Facts, path: &str) -> bool {
-    let mut parents = body::parents(path).filter_map(|parent| facts.attribute(parent));
-    parents.any(|parent| matches!(parent.kind, Kind::List(_)))
 }
 
 fn belongs_to_server(facts: &Facts, path: &str, attribute: &Attribute) -> bool {
@@ -82,9 +72,6 @@ fn merge_with_argument(facts: &Facts, path: &str) -> Option<Fix> {
 
 /// Leaves to the server an optional secret that it derives from another argument, as `password_hash` from `password`.
 pub fn derived_secrets(facts: &Facts) -> Vec<Need> {
-    if facts.table.is_of_format_1 {
-        return Vec::new();
-    }
     let is_open_secret = |attribute: &Attribute| {
         attribute.sensitive
             && attribute.presence == Presence::Optional

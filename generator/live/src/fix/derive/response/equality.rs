@@ -46,7 +46,7 @@ fn fix(facts: &Facts, seen: &Sighting) -> Option<Fix> {
         Kind::String if is_salted(facts, seen) => Some(seen.fix(
             "read",
             "never",
-            "responses have a hash, which changes although the value does not",
+            "reads have another value, which changes although this one does not",
         )),
         _ if is_masked(&stored) && !attribute.sensitive => {
             Some(seen.fix("sensitive", true, "responses mask the value"))
@@ -70,7 +70,7 @@ fn for_json(seen: &Sighting, stored: &Json) -> Option<Fix> {
             Some(seen.fix(
                 "type",
                 "string",
-                "responses have a string, whatever is sent",
+                "a read has a string for the JSON value that was sent",
             ))
         }
         Json::Object(object) if *equality != Equality::Subset && has_more_members(object, sent) => {

@@ -32,7 +32,7 @@ pub fn unreturned(facts: &Facts, seen: &Sighting) -> Option<Fix> {
     Some(seen.fix(
         "read",
         "never",
-        "the server accepts the value and never returns it",
+        "the server has accepted the value, and no read has returned it",
     ))
 }
 

@@ -31,27 +31,18 @@ pub fn needs(facts: &Facts) -> Vec<Need> {
         if !is_candidate(facts, path, argument) {
             continue;
         }
-        let evidence = match &argument.update {
-            Some(Write::Rejected(error)) => {
-                // Otherwise a replacement would hide an update that is broken for every argument.
-                let is_to_blame = update_works && is_about_argument(facts, path, error);
-                if !is_to_blame && !body::says_immutable(&error.body) {
-                    continue;
-                }
-                format!(
-                    "an update of it returns {}, and a create takes it",
-                    error.status
-                )
-            }
-            // The update was accepted, but ignored. The replay of a saved log in the oldest format must give the fix
-            // that its run gave. Other runs only suggest it, in `replacements_for_ignored_updates`.
-            Some(_)
-                if facts.table.is_of_format_1 && is_ignored_by_update(facts, path, argument) =>
-            {
-                "an update does not change it, and a create does".to_owned()
-            }
-            _ => continue,
+        let Some(Write::Rejected(error)) = &argument.update else {
+            continue;
         };
+        // Otherwise a replacement would hide an update that is broken for every argument.
+        let is_to_blame = update_works && is_about_argument(facts, path, error);
+        if !is_to_blame && !body::says_immutable(&error.body) {
+            continue;
+        }
+        let evidence = format!(
+            "an update of it returns {}, and a create takes it",
+            error.status
+        );
         needs.push(Fix::attribute(path, "replace", true, &evidence).into());
     }
     needs

@@ -145,7 +145,7 @@ fn update_body_fixes() -> impl Iterator<Item = Fix> {
         Fix::new(
             &["update", "body"],
             body,
-            &format!("the update needs {what}"),
+            &format!("a smaller update failed, and one with {what} worked"),
         )
     })
 }

@@ -2,7 +2,7 @@
 //!
 //! | What has happened to `rank`? | Lines |
 //! | --- | --- |
-//! | It is 5 in every new object | `default: 5`, `default: server` |
+//! | It is 5 in every new object | `default: 5`, `clear: reset`, `default: server` |
 //! | It keeps its value after a removal | `clear: send_null`, `clear: send_empty` |
 //! | The server rejects its removal | `required`, or `default: server` |
 //! | It changes when another argument is written | `volatile` |
@@ -13,7 +13,7 @@ use crate::body;
 use crate::fix::derive::{self, Fix};
 use crate::outcome::{Cause, Cell, Failure, Step};
 use crate::table::Write;
-use gen_model::model::Presence;
+use gen_model::model::{Kind, Presence};
 use gen_search::tree;
 use serde_json::Value as Json;
 use serde_json::json;
@@ -40,14 +40,26 @@ impl Proposals<'_> {
             fixes.extend(self.other_removals(path));
             fixes.extend(self.without_removal(path, failure));
         } else {
-            fixes.push(Fix::attribute(
-                path,
-                "default",
-                "server",
-                "the server fills in a value",
-            ));
+            let evidence = "a read has a value for it, although it is not configured";
+            if self.may_reset(path) {
+                fixes.push(Fix::attribute(path, "clear", "reset", evidence));
+            }
+            fixes.push(Fix::attribute(path, "default", "server", evidence));
         }
         fixes
+    }
+
+    /// Whether the provider sends a removal now, which may work. `clear: reset` keeps that, but plans `false` for a boolean.
+    fn may_reset(&self, path: &str) -> bool {
+        let is_sent = self.test_plan.attribute(path).is_some_and(|attribute| {
+            attribute.presence == Presence::Optional
+                && attribute.kind != Kind::Boolean
+                && !attribute.sensitive
+        });
+        is_sent
+            && !self.test_plan.replaces(path)
+            && !self.test_plan.is_singleton()
+            && !derive::is_unremovable(self.table, self.analysis, self.test_plan, path)
     }
 
     /// Leaves an argument to the server that cannot return to the value of a new object, as a size that only grows.
@@ -84,15 +96,16 @@ impl Proposals<'_> {
 
     /// The lines that change what a removal sends. For a nested argument, the last one gives its object an empty default.
     fn other_removals(&self, path: &str) -> Vec<Fix> {
-        let mut fixes = vec![
-            Fix::attribute(path, "clear", "send_null", "null clears it on the server"),
-            Fix::attribute(
-                path,
-                "clear",
-                "send_empty",
-                "an empty value clears it on the server",
-            ),
-        ];
+        let result = if self.outcome.unreturned.contains(path) {
+            "is accepted, and no read shows its result"
+        } else {
+            "clears it on the server"
+        };
+        let ways = [("send_null", "null"), ("send_empty", "an empty value")];
+        let mut fixes: Vec<Fix> = ways
+            .into_iter()
+            .map(|(how, value)| Fix::attribute(path, "clear", how, &format!("{value} {result}")))
+            .collect();
         if let Some((outer, _)) = path.rsplit_once('.')
             && self.is_optional(outer)
         {
@@ -100,7 +113,7 @@ impl Proposals<'_> {
                 outer,
                 "default",
                 json!({}),
-                "only removing the whole object clears its attributes",
+                "without this line, the removal of one of its attributes failed",
             ));
         }
         fixes
@@ -116,14 +129,14 @@ impl Proposals<'_> {
                 path,
                 "default",
                 "server",
-                "no update removes it",
+                "no tested update has removed it",
             ));
         }
         let is_rejected = failure.rejection().is_some();
         let evidence = if is_rejected {
             "the server rejects its removal"
         } else if self.is_generated(path) {
-            "the server chooses the value: two new objects have different ones"
+            "two new objects without it have different values"
         } else {
             return None;
         };
