@@ -65,8 +65,8 @@ pub fn lower_amended(
 pub fn with_candidate(analysis: &Analysis, name: &str) -> Option<Provider> {
     let candidate = analysis.model.candidates.get(name)?;
     let (sources, sink) = (&analysis.api.sources, &mut Sink::default());
-    let text = serde_json::json!({"resources": {name: candidate.at}}).to_string();
-    let file = sources.add("candidate.json".as_ref(), text).ok()?;
+    let text = lower::confirming_line(name, candidate)?.line();
+    let file = sources.add("candidate.yaml".as_ref(), text).ok()?;
     let (model, _) = lower_amended(analysis, file, &[name].into(), sink);
     (!sink.has_errors()).then_some(model)
 }

@@ -100,7 +100,7 @@ pub use authentication::{
 pub use beside::{Beside, PinnedFile};
 pub use cascade::{Cascade, Cascades};
 pub use change::Change;
-pub use confidence::{Candidate, Confidence, Doubt};
+pub use confidence::{Candidate, Confidence, Confirmation, Doubt};
 pub use connection::Connection;
 pub use constraint::Constraint;
 pub use conversions::Conversions;

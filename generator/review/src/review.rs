@@ -350,7 +350,6 @@ impl<'a> Review<'a> {
             .iter()
             .filter(|(name, _)| detail == Detail::Full || is_open(name));
         rows.extend(candidates.map(|(name, candidate)| candidate_row(name, candidate)));
-        rows.extend(self.document.uncreated_rows());
         rows.extend(self.document.unused_rows(detail));
         rows.extend(self.document.xml_row());
         let others = Unmanaged::all(model)

@@ -4,10 +4,11 @@
 use super::Draft;
 use super::node::Node;
 use crate::infer;
+use crate::model::Confirmation;
 use crate::report::{Analysis, Coverage, Status};
 use crate::source::from_yaml;
 use crate::source::quote::scalar;
-use gen_review::findings::{of_provider, would_orphan};
+use gen_review::findings::of_provider;
 use serde_json::Value as Json;
 use std::collections::BTreeMap;
 
@@ -25,16 +26,19 @@ pub fn resources(draft: &mut Draft, analysis: &Analysis) {
         resources.introduce("Candidates are commented out. They may not be resources at all.");
     }
     for (name, candidate) in &analysis.model.candidates {
-        let gravest = candidate.doubts.iter().min_by_key(|one| one.confidence);
-        let because = gravest.map_or("", |one| &one.because);
-        if would_orphan(candidate) {
-            resources.suggest(&format!(
-                "# {name}, at {}, needs `id` or `find`: {because}",
-                candidate.at
-            ));
-        } else {
-            let entry = resources.entry(name).suggested();
-            entry.annotate(because).text(&candidate.at);
+        let (at, because) = (&candidate.at, candidate.cause());
+        match &candidate.confirmed_by {
+            Confirmation::Path => resources.entry(name).suggested().annotate(because).text(at),
+            Confirmation::Entry(entry) => resources
+                .entry(name)
+                .suggested()
+                .annotate(because)
+                .raw(entry),
+            Confirmation::Unknown => {
+                resources.suggest(&format!(
+                    "# {name}, at {at}, has no entry that is known to work: {because}"
+                ));
+            }
         }
     }
 }

@@ -147,6 +147,7 @@ pub enum Extent {
 /// An operation of a resource.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Step {
+    Read,
     Update,
     Delete,
 }

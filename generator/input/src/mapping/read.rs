@@ -184,10 +184,10 @@ impl Reader<'_> {
                 }
                 Key::Parameters => resource.parameters = self.strings(value, &place, PARAMETER),
                 Key::Skip => {
-                    let wanted = "a list of `update` and `delete`";
+                    let wanted = "a list of `read`, `update` and `delete`";
                     for (element, place) in self.elements_of(value, &place, wanted) {
-                        let all = [Step::Update, Step::Delete];
-                        let step = self.keyword(element, &place, ["update", "delete"], all);
+                        let all = [Step::Read, Step::Update, Step::Delete];
+                        let step = self.keyword(element, &place, ["read", "update", "delete"], all);
                         resource.skip.extend(step);
                     }
                 }

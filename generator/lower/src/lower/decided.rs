@@ -31,6 +31,8 @@ pub enum EntryKey {
     Relations,
     /// `skip: [delete]`
     SkippedDelete,
+    /// `skip: [read]`
+    SkippedRead,
     /// `skip: [update]`
     SkippedUpdate,
     /// `to`, for any attribute.
@@ -55,6 +57,7 @@ pub fn in_entry(entry: Option<&ResourceMapping>, keys: &[EntryKey]) -> bool {
         EntryKey::Read => entry.read.is_some(),
         EntryKey::Relations => !entry.relations.is_empty(),
         EntryKey::SkippedDelete => entry.skip.contains(&Step::Delete),
+        EntryKey::SkippedRead => entry.skip.contains(&Step::Read),
         EntryKey::SkippedUpdate => entry.skip.contains(&Step::Update),
         EntryKey::To => entry
             .attributes

@@ -73,7 +73,6 @@ use self::overrides::rules;
 use self::provider::server::Servers;
 use self::provider::{authentication, block, connection, default_values, path_defaults};
 use self::reference::operation_index::{self, Calls};
-use self::selection::extent;
 use crate::diagnostic::{Code, Diagnostic, Sink};
 use crate::mapping::Mapping;
 use crate::model::{Argument, Known, Operation, Provider};
@@ -82,6 +81,7 @@ use crate::openapi::Api;
 use crate::source::Position;
 use std::rc::Rc;
 
+pub use self::assembly::candidates::{confirming_keys, confirming_line};
 pub(crate) use self::assembly::import_lists::add as add_import_lists;
 pub use self::assembly::vicinity::UNMATCHED;
 pub(crate) use self::assembly::vicinity::Vicinity;
@@ -211,7 +211,7 @@ fn run_passes(
         parameters,
         ..block::empty(api, mapping, name, &access, &servers)
     };
-    assembly::add_types(context, &locked, &mut provider, only, sink);
+    let proposals = assembly::add_types(context, &locked, &mut provider, only, sink);
     provider::safeguards::decide((api, &calls), mapping, &mut provider);
     let is_alone = only.is_some_and(|part| part.names.is_some());
     let vicinity = only.and_then(|part| part.vicinity);
@@ -239,6 +239,12 @@ fn run_passes(
     pages::add(api, kept, &mut provider);
     let updates = previous.map_or(&[][..], |previous| previous.updates);
     cascades::add(api, mapping, (locked_model, updates), &mut provider, sink);
+    api.report(sink);
+    if vicinity.is_none() && !sink.has_errors() {
+        assembly::candidates::add(context, &proposals, &mut provider);
+        // A fault in a schema that only a candidate would use is none of this provider.
+        api.report(&mut Sink::default());
+    }
     report(api, mapping, &rules, &provider, sink);
     if let Some(vicinity) = vicinity {
         vicinity.excuse_unmatched(mapping, sink);
@@ -258,7 +264,6 @@ fn report(
     provider: &Provider,
     sink: &mut Sink,
 ) {
-    api.report(sink);
     // After an error, the attributes that a rule targets may be missing.
     if !sink.has_errors() {
         rules.report(provider, sink);
@@ -275,40 +280,7 @@ fn report(
     let empty = empty && provider.custom.is_empty();
     // An earlier error already explains an empty provider.
     if empty && !sink.has_errors() {
-        sink.push(empty_provider_error(api, mapping));
-    }
-}
-
-fn empty_provider_error(api: &Api, mapping: &Mapping) -> Diagnostic {
-    let diagnostic = Diagnostic::error(
-        Code::NothingToGenerate,
-        "no resource or data source can be generated from this document",
-    );
-    match (mapping.ignore.first(), extent::takes_only_listed(mapping)) {
-        (Some(ignored), _) => diagnostic
-            .at(&ignored.position, "these entries exclude operations")
-            .help("remove entries from `ignore`"),
-        (None, true) => diagnostic
-            .help("list something under `resources`, or leave `generate` out of the mapping"),
-        (None, false) => with_nearest_miss(api, diagnostic).help(format!(
-            "pass a document with an operation that creates an object and a GET that reads \
-                it, or name such operations under `resources` in a mapping{}",
-            data_source::advice_for_post(api).unwrap_or_default()
-        )),
-    }
-}
-
-fn with_nearest_miss(api: &Api, diagnostic: Diagnostic) -> Diagnostic {
-    match crate::infer::evidence::miss::nearest(api) {
-        Some((create, miss)) => {
-            let label = format!(
-                "`{}` comes nearest, but {}",
-                create.call(),
-                miss.describe(api)
-            );
-            diagnostic.at(&create.position, label)
-        }
-        None => diagnostic,
+        sink.push(assembly::refusal::error(api, mapping, provider));
     }
 }
 

@@ -14,7 +14,6 @@ use crate::diagnostic::{line_and_column, nearest};
 use crate::model::{Doubt, Lookup};
 use crate::source::{Place, Position, Sources};
 use serde::Serialize;
-use tfsdk_conventions::suggestion::Suggestion;
 
 #[derive(Debug, Serialize)]
 pub struct Explanation {
@@ -143,10 +142,12 @@ fn entity<'a>(
         let rules = Vec::from_iter(candidate.doubts.iter().map(|doubt| doubt.rule.as_str()));
         return Err(Unknown {
             message: format!("`{name}` is not generated: {doubts} [{}]", rules.join(", ")),
-            help: format!(
-                "to generate it, write {} in the mapping",
-                Suggestion::resource(name).set("at", candidate.at.as_str())
-            ),
+            help: match crate::lower::confirming_line(name, candidate) {
+                Some(line) => format!("to generate it, write {line} in the mapping"),
+                None => "to generate it, name its `create` under `resources` in the mapping, with an `id` or a `find` \
+                         if the response lacks the id"
+                    .to_owned(),
+            },
         });
     }
     entities

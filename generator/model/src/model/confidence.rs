@@ -55,8 +55,37 @@ impl Doubt {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Candidate {
-    /// The path by which the mapping confirms it.
+    /// The path of its objects.
     pub at: String,
     #[serde(default)]
     pub doubts: Vec<Doubt>,
+    #[serde(default, skip_serializing_if = "Confirmation::is_path")]
+    pub confirmed_by: Confirmation,
+}
+
+impl Candidate {
+    /// The explanation of its gravest doubt.
+    pub fn cause(&self) -> &str {
+        let gravest = self.doubts.iter().min_by_key(|doubt| doubt.confidence);
+        gravest.map_or("", |doubt| doubt.because.as_str())
+    }
+}
+
+/// What the mapping needs in order to make a candidate a resource.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum Confirmation {
+    /// Only its path, under `at`.
+    #[default]
+    Path,
+    /// This entry, in YAML. `gen` has tried it.
+    Entry(String),
+    /// No entry is known to work.
+    Unknown,
+}
+
+impl Confirmation {
+    fn is_path(&self) -> bool {
+        *self == Self::Path
+    }
 }

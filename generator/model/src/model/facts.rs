@@ -167,6 +167,10 @@ facts! {
     Unread = "create.unread",
     /// A doubt: the create is a search, an action or an update. Only the mapping makes it a resource.
     Harmful = "create.harmful",
+    /// A doubt: the response of the create does not identify the new object.
+    Untracked = "create.untracked",
+    /// A doubt: the object is free-form, and nothing locates its id.
+    UnknownId = "identity.unknown",
     /// A doubt: the read does not seem to return what the create takes.
     Command = "create.command",
     /// A doubt: the item has a `PUT` or `PATCH`, and the resource no update.

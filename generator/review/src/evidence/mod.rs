@@ -9,7 +9,7 @@
 //! | What does it say of constants, and which values may the server rewrite? | `notes` |
 //! | Which lists could be maps? | `keyed_lists` |
 //! | What do the mapping's expressions make of the examples? | `expression`, `difference` |
-//! | Which operations are unused, near a resource or elsewhere? | `nearby`, `surroundings`, `raw`, `uncreated` |
+//! | Which operations are unused, near a resource or elsewhere? | `nearby`, `surroundings`, `raw`, `xml` |
 //! | What does it say of security schemes and common parameters? | `provider` |
 //! | What does it say of the types that are no resources? | `data_sources`, `unmanaged` |
 
@@ -28,8 +28,8 @@ mod provider;
 mod raw;
 mod sent;
 mod surroundings;
-mod uncreated;
 mod unmanaged;
+mod xml;
 
 pub use bodies::may_be_state;
 

@@ -4,7 +4,6 @@ use super::question::{Question, Topic, Weight};
 use crate::audit::{Kind, Repair};
 use crate::model::{Candidate, Doubt, Provider, Resource};
 use crate::report::Analysis;
-use gen_input::mapping::keys::ResourceKey;
 use gen_lower::for_review::doubts::{names_key, settings_of};
 use gen_lower::for_review::warned::{NO_DELETE, NO_READ};
 
@@ -48,9 +47,6 @@ const TREATMENTS: &[Treatment] = &[
     treat(NO_READ, None, Weight::Evident, None),
     treat(NO_DELETE, None, Weight::Evident, Some("delete")),
 ];
-
-/// With one of these doubts, nothing identifies a new object.
-const UNIDENTIFIED: [&str; 2] = ["create.untracked", "identity.unknown"];
 
 /// Adds the doubts of a resource to `own`, which has its findings.
 pub fn add(model: &Provider, type_name: &str, resource: &Resource, own: &mut Vec<Question>) {
@@ -107,11 +103,7 @@ fn is_same_fault(known: &Question, doubt: &Question) -> bool {
 
 pub fn of_candidate(analysis: &Analysis, name: &str, candidate: &Candidate) -> Question {
     let model = &analysis.model;
-    let gravest = candidate.doubts.iter().min_by_key(|one| one.confidence);
-    let message = format!(
-        "it is not generated, because {}",
-        gravest.map_or("", |one| &one.because)
-    );
+    let message = format!("it is not generated, because {}", candidate.cause());
     let type_name = format!("{}_{name}", model.name);
     let id = "candidate".to_owned();
     let mut question = Question::new(model, &type_name, id, Topic::Candidate, message);
@@ -119,14 +111,6 @@ pub fn of_candidate(analysis: &Analysis, name: &str, candidate: &Candidate) -> Q
     let mut operations = analysis.api.operations.iter();
     let operation = operations.find(|one| one.path == candidate.at);
     question.position = operation.map(|one| one.position.clone());
-    if !would_orphan(candidate) {
-        question.repair = Some(Repair::entry(ResourceKey::At, candidate.at.as_str()));
-    }
+    question.repair = gen_lower::lower::confirming_keys(candidate).map(Repair::Entry);
     question
-}
-
-/// Whether the candidate would lose the objects that it creates, if the mapping only listed it.
-pub fn would_orphan(candidate: &Candidate) -> bool {
-    let mut rules = candidate.doubts.iter().map(|one| one.rule.as_str());
-    rules.any(|rule| UNIDENTIFIED.contains(&rule))
 }

@@ -28,7 +28,6 @@ mod secrets;
 mod stated_requests;
 mod tasks;
 
-pub use doubts::would_orphan;
 pub use entry::Entry;
 pub use open::{open, open_by_type};
 pub use provider::entries as of_provider;

@@ -10,12 +10,15 @@
 //! | Which proposals does a command about one resource need? | `vicinity` |
 //! | Which types does a proposal become? | `proposals`, `split` |
 //! | Is a resource certain not to work? | `unworkable` |
+//! | Which objects are still missing, and which entry would add each? | `candidates` |
+//! | Why does a document give no type at all? | `refusal` |
 //! | Does a resource keep the lock's operations against inference? | `overruled` |
 //! | What is added to the finished types? | `expressions`, `canonical_forms`, `constraints`, `twins`, `import_lists`, `custom` |
 //! | Is a text in braces a misspelled placeholder? | `braces` |
 //! | Does a mapping key have no effect? | `ineffective_keys`, `used_keys`, `other_values` |
 
 mod braces;
+pub mod candidates;
 mod canonical_forms;
 mod constraints;
 pub mod custom;
@@ -26,6 +29,7 @@ mod other_values;
 mod overruled;
 mod pairing;
 mod proposals;
+pub mod refusal;
 mod split;
 mod twins;
 mod unworkable;
@@ -95,13 +99,14 @@ impl<'a> Part<'a> {
 }
 
 /// Adds all generated types, and lists every other operation under `skipped`. With `only`, it adds just that part.
+/// Returns the selected proposals.
 pub(super) fn add_types(
     context: Context<'_>,
     locked: &Lock<'_>,
     provider: &mut Provider,
     only: Option<Part<'_>>,
     sink: &mut Sink,
-) {
+) -> Vec<Proposal> {
     let Context { api, mapping, .. } = context;
     let infer = || propose(context, &provider.name);
     let proposed = only.map_or_else(infer, |part| part.proposed.get_or_init(infer).clone());
@@ -142,7 +147,8 @@ pub(super) fn add_types(
     );
     if names.is_some() {
         locked::value_names::in_other_types(locked, provider);
-        return braces::respell(provider, mapping);
+        braces::respell(provider, mapping);
+        return proposals;
     }
     if let Some(inferred) = inferred.filter(|_| !overruled.is_empty()) {
         overruled::lower(context, locked, inferred, &overruled, &empty, provider);
@@ -189,6 +195,7 @@ pub(super) fn add_types(
         out_of_reach: &out_of_reach,
     };
     unused_operations::report(context, provider, before);
+    proposals
 }
 
 /// Adds the entries of `data_sources`, each with its expressions.

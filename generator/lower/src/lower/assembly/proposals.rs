@@ -18,7 +18,9 @@ use crate::lower::resource::{
 };
 use crate::lower::selection::{self, extent};
 use crate::mapping::{Extent, Lookups, ResourceMapping};
-use crate::model::{Candidate, Confidence, Fact, Provider, Resource, Skipped, Topic};
+use crate::model::{
+    Candidate, Confidence, Confirmation, Doubt, Fact, Provider, Resource, Skipped, Topic,
+};
 use std::collections::BTreeSet;
 
 /// Restores the proposals' previous names, then renames, ignores and completes them as the mapping specifies.
@@ -289,19 +291,35 @@ fn lower_if_confident(
 /// Returns why the resource is only a candidate.
 fn add_candidate(name: &str, resource: Resource, provider: &mut Provider) -> String {
     let Resource { at, doubts, .. } = resource;
-    let candidate = Candidate { at, doubts };
+    // Such a resource would lose the objects that it creates, if the mapping only listed it.
+    let lacks_id = |doubt: &Doubt| doubt.is(Fact::Untracked) || doubt.is(Fact::UnknownId);
+    let confirmed_by = if doubts.iter().any(lacks_id) {
+        Confirmation::Unknown
+    } else {
+        Confirmation::Path
+    };
+    let candidate = Candidate {
+        at,
+        doubts,
+        confirmed_by,
+    };
     let because = why_held_back(name, &candidate);
     provider.candidates.insert(name.to_owned(), candidate);
     because
 }
 
 /// The reason for which the operations of a candidate are skipped.
-pub fn why_held_back(name: &str, Candidate { at, doubts }: &Candidate) -> String {
-    let gravest = doubts.iter().min_by_key(|doubt| doubt.confidence);
+pub fn why_held_back(name: &str, candidate: &Candidate) -> String {
+    let advice = match candidate.confirmed_by {
+        Confirmation::Path => format!(
+            "`{}` under `resources` confirms it",
+            line(name, &candidate.at)
+        ),
+        _ => format!("`gen explain {name}` shows what the mapping needs"),
+    };
+    let confidence = Confidence::despite(&candidate.doubts).as_str();
     format!(
-        "confidence is {}, because {}; `{}` under `resources` confirms it",
-        Confidence::despite(doubts).as_str(),
-        gravest.map_or("", |doubt| &doubt.because),
-        line(name, at)
+        "confidence is {confidence}, because {}; {advice}",
+        candidate.cause()
     )
 }

@@ -4,7 +4,7 @@
 use crate::audit::Kind;
 use crate::infer::line;
 use crate::lower::context::Subject;
-use crate::model::{Confidence, Doubt, Resource};
+use crate::model::{Confidence, Doubt, Fact, Resource};
 
 /// A low-confidence doubt for the worst certain finding that the mapping has not dismissed.
 pub fn doubt(subject: Subject<'_>, type_name: &str, resource: &Resource) -> Option<Doubt> {
@@ -14,7 +14,7 @@ pub fn doubt(subject: Subject<'_>, type_name: &str, resource: &Resource) -> Opti
     let finding = found.find(|finding| !dismissed.contains(&&finding.id()))?;
     let create = context.operation(subject.proposal.create)?;
     let rule = match finding.kind {
-        Kind::KeyMissing => "create.untracked",
+        Kind::KeyMissing => Fact::Untracked.rule(),
         _ => "create.unworkable",
     };
     Some(Doubt {

@@ -11,6 +11,7 @@
 //! | `invocation::sessions` | Does the operation give an ephemeral resource? | `Diagnostics` |
 //! | `assembly::overruled` | What would `--update` change? | `Notes` |
 //! | `assembly::pairing` | Is the search's proposal better? | `Mapping` |
+//! | `assembly::candidates` | Does this entry make a resource? | `Mapping` |
 //! | `assembly::ineffective_keys` | Does a key take effect? | `Mapping` |
 //!
 //! No trial isolates the `Api`'s derived schemas or the servers that operations have used. Mapping lines are tried on a

@@ -13,7 +13,7 @@ pub use search::report_unused_lookups;
 
 use crate::check::placeholder_path::selected;
 use crate::diagnostic::Sink;
-use crate::infer::{reason, wording};
+use crate::infer::reason;
 use crate::lower::attribute::{address, construct};
 use crate::lower::context::Subject;
 use crate::lower::lifecycle::hooks;
@@ -25,9 +25,7 @@ use crate::model::{
     Provider, Resource, Returned,
 };
 use crate::naming;
-use crate::openapi::{Api, Method};
 use std::collections::BTreeMap;
-use tfsdk_conventions::suggestion::{Suggestion, Value};
 
 /// Adds the data source of one object of a resource, with its lookups.
 pub fn of_one(subject: Subject<'_>, provider: &mut Provider, resource: &Resource, sink: &mut Sink) {
@@ -168,23 +166,6 @@ pub fn add_list(
             .skip_reasons
             .note(subject.proposal.list, &because);
     }
-}
-
-/// The end of a help text that shows how the first `POST` that returns something, and not with 201, would become a data source.
-pub fn advice_for_post(api: &Api) -> Option<String> {
-    let mut all = api.operations.iter();
-    let post = all.find(|one| {
-        one.method == Method::Post && one.success().is_some() && !wording::has_status(one, "201")
-    })?;
-    let last = post.path.rsplit('/').find(|step| !step.contains('{'))?;
-    let name = naming::attribute(last).ok()?;
-    let name = name.strip_prefix("get_").unwrap_or(&name);
-    let sources = Value::object([(name, post.call().into())]);
-    let line = Suggestion::at::<&str>([]).set("data_sources", sources);
-    Some(format!(
-        "; if `{}` only computes a value, write {line}",
-        post.call()
-    ))
 }
 
 /// Gives a data source top-level arguments for nested ids: `metadata.name` becomes `name`.

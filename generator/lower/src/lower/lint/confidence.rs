@@ -239,7 +239,7 @@ fn of_unknown_id(context: Context<'_>, proposal: &Proposal, resource: &Resource)
         && !missing_id::has_location(create)
         && is_free_form(context, proposal);
     is_unknown.then(|| Doubt {
-        rule: "identity.unknown".to_owned(),
+        rule: Fact::UnknownId.rule().to_owned(),
         because: format!(
             "the document does not say where the response to `{}` has `{{{parameter}}}`",
             create.call()

@@ -16,7 +16,7 @@ pub use unused_delete::names_key;
 use crate::diagnostic::{Code, Diagnostic, Severity, Sink};
 use crate::lower::context::Subject;
 use crate::mapping::{Lint, Mapping};
-use crate::model::{Confidence, Doubt, Fact, Provider, Resource};
+use crate::model::{Confidence, Confirmation, Doubt, Fact, Provider, Resource};
 use crate::openapi::Api;
 use serde_json::Value as Json;
 use std::collections::BTreeMap;
@@ -74,12 +74,16 @@ fn low_confidence(provider: &Provider, severity: Severity, sink: &mut Sink) {
     };
     for (name, candidate) in &provider.candidates {
         let doubts = Doubt::summary(&candidate.doubts);
-        push(
-            format!("`{name}` is not generated because of low confidence: {doubts}"),
-            format!(
+        let help = match candidate.confirmed_by {
+            Confirmation::Path => format!(
                 "confirm it with {}, or add it to `ignore`",
                 Suggestion::resource(name).set("at", candidate.at.as_str())
             ),
+            _ => format!("see `gen explain {name}`, or add its operations to `ignore`"),
+        };
+        push(
+            format!("`{name}` is not generated because of low confidence: {doubts}"),
+            help,
         );
     }
     for (name, resource) in &provider.resources {

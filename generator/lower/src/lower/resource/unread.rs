@@ -6,6 +6,7 @@ use super::phases::from_crud;
 use crate::diagnostic::{Code, Diagnostic, Sink};
 use crate::infer;
 use crate::lower::attribute::extensions;
+use crate::lower::body::unsupported;
 use crate::lower::context::Subject;
 use crate::lower::context::trial::{self, Isolation};
 use crate::lower::decided::{self, EntryKey};
@@ -23,6 +24,9 @@ pub fn applies<'a>(subject: Subject<'a>, create: &'a Operation, variant: Option<
         });
         trial.valid().is_some()
     };
+    if decided::in_entry(subject.entry, &[EntryKey::SkippedRead]) {
+        return true;
+    }
     let api = subject.context.api;
     (subject.proposal.is(Fact::Unread) || extensions::is_speakeasy_entity(api, create))
         && subject.proposal.read.is_none()
@@ -39,6 +43,11 @@ pub fn lower<'a>(
     sink: &mut Sink,
 ) -> Result<Resource, String> {
     let (context, proposal) = (subject.context, subject.proposal);
+    if decided::in_entry(subject.entry, &[EntryKey::SkippedRead])
+        && let Some(refused) = unsupported::unsendable(create)
+    {
+        return Err(refused);
+    }
     let is_object =
         |body: &&Position| matches!(infer::flat(context.api, body).shape, Shape::Object(_));
     let request = create.body().and_then(|body| body.schema.as_ref());

@@ -3,6 +3,7 @@
 
 use crate::diagnostic::{Code, Diagnostic, Sink};
 use crate::infer::{self, Form, Proposal};
+use crate::lower::decided::{self, EntryKey};
 use crate::lower::reference::lookup;
 use crate::mapping::{ElementMapping, ResourceMapping};
 use crate::openapi::{Api, Method, Operation};
@@ -23,8 +24,12 @@ pub fn propose_at(api: &Api, name: &str, entry: &ResourceMapping, at: &str) -> O
 }
 
 fn names_operations(entry: &ResourceMapping) -> bool {
-    let mut both = entry.create.iter().zip(&entry.read);
-    both.any(|(create, read)| create.call.is_some() && (read.call.is_some() || read.list.is_some()))
+    let has_create = entry.create.iter().any(|create| create.call.is_some());
+    let has_read = entry
+        .read
+        .iter()
+        .any(|read| read.call.is_some() || read.list.is_some());
+    has_create && (has_read || decided::in_entry(Some(entry), &[EntryKey::SkippedRead]))
 }
 
 pub fn create_at<'a>(api: &'a Api, at: &str) -> Option<&'a Operation> {

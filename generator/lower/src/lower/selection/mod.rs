@@ -74,6 +74,12 @@ pub fn select(
         refuse_deleting_then(api, proposal, resource, sink);
         for step in &resource.skip {
             match step {
+                Step::Read => {
+                    skip(&mut proposal.read, decided);
+                    proposal
+                        .reasons
+                        .push(Fact::Unread.because("the mapping skips its read"));
+                }
                 Step::Update => skip(&mut proposal.update, decided),
                 Step::Delete => skip(&mut proposal.delete, decided),
             }
