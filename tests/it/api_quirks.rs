@@ -21,6 +21,7 @@ mod lookups;
 mod parts;
 mod rules;
 mod several_requests;
+mod standards;
 mod statements;
 mod subsets;
 mod unknown;

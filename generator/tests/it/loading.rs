@@ -6,7 +6,7 @@ use generator::source::{Pointer, Position, Sources, Tree};
 use std::path::Path;
 use std::rc::Rc;
 
-fn load(text: &str) -> (Api, Sink) {
+pub(crate) fn load(text: &str) -> (Api, Sink) {
     let sources = Sources::default();
     let file = sources.add(Path::new("api.yaml"), text.to_owned());
     let mut sink = Sink::default();
@@ -15,14 +15,14 @@ fn load(text: &str) -> (Api, Sink) {
     (api, sink)
 }
 
-fn schema(api: &Api, pointer: &str) -> Rc<Schema> {
+pub(crate) fn schema(api: &Api, pointer: &str) -> Rc<Schema> {
     api.schema(&Position {
         file: api.file,
         pointer: Pointer::parse(pointer),
     })
 }
 
-fn messages(sink: &Sink) -> Vec<&str> {
+pub(crate) fn messages(sink: &Sink) -> Vec<&str> {
     let all = sink.diagnostics().iter();
     all.map(|one| one.message.as_str()).collect()
 }

@@ -13,6 +13,7 @@ mod mutation;
 mod numbers;
 mod order;
 mod remote;
+mod standards;
 mod walkers;
 
 // For the walker of the runtime, which `walkers` compiles.

@@ -119,6 +119,9 @@ pub fn operation(
                     sink.push(style::unsupported_media(&place, &name, media, required));
                     continue;
                 }
+                if known == Location::Path && style::is_structured(api, parameter, &schema) {
+                    sink.push(style::structured_path(&place, &name));
+                }
                 let description = if written == place {
                     text(parameter, "description")
                 } else {

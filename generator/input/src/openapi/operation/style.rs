@@ -81,6 +81,25 @@ pub fn unsupported_media(place: &Position, name: &str, media: &str, required: bo
     )
 }
 
+/// Whether the path parameter `node` is JSON, or an exploded array or object in a style with a prefix.
+pub fn is_structured(api: &Api, node: &Tree, schema: &Position) -> bool {
+    let content = node.get("content").map(Tree::members).unwrap_or_default();
+    if content.iter().any(|(name, _)| is_json(name)) {
+        return true;
+    }
+    let style = node.get("style").and_then(Tree::as_str);
+    matches!(style, Some("label" | "matrix"))
+        && node.get("explode") == Some(&Tree::Boolean(true))
+        && matches!(api.schema(schema).shape, Shape::Array(_) | Shape::Object(_))
+}
+
+pub fn structured_path(place: &Position, name: &str) -> Diagnostic {
+    let message = format!("the path parameter `{name}` cannot be exploded or sent as JSON");
+    Diagnostic::warning(Code::Unread, message)
+        .at(place, "sent as one plain value")
+        .help("if the provider needs this operation, correct the path in the hook `before_request`")
+}
+
 /// For OpenAPI 3.2's `in: querystring`.
 pub fn whole_query(place: &Position, name: &str, required: bool) -> Diagnostic {
     left_out(

@@ -1,6 +1,7 @@
 //! Reads a union's `discriminator`, and finds the values of its property that select each variant.
 
 use super::nested_union::Part;
+use crate::diagnostic::{Code, Diagnostic};
 use crate::naming::fold;
 use crate::openapi::{Api, reference};
 use crate::source::{Position, Tree};
@@ -154,6 +155,21 @@ impl Target {
             None => (steps.last() == Some(end)).then_some(MatchQuality::End),
         }
     }
+}
+
+/// The schema that the `defaultMapping` of `node`, which is at `place`, names.
+pub(crate) fn default_variant(api: &Api, place: &Position, node: &Tree) -> Option<Position> {
+    let name = node.get("discriminator")?.get("defaultMapping")?.as_str()?;
+    reference::named(api, place, name)
+}
+
+pub(crate) fn report_default(api: &Api, place: &Position) {
+    let message = "`defaultMapping` is supported only in a `oneOf` or `anyOf` whose other variants have a `const`";
+    api.found.borrow_mut().push(
+        Diagnostic::warning(Code::Unread, message)
+            .at(&place.child("discriminator").child("defaultMapping"), "each variant is sent with its own name")
+            .help("use an overlay to list the variants in a `oneOf`, and to give the property a `const` in all others"),
+    );
 }
 
 /// The name of the schema at `place`, from the first reference that has one.

@@ -130,6 +130,10 @@ fn extended(api: &Api, base: &Position, node: &Tree) -> Rc<Extended> {
         return Rc::clone(known);
     }
     let discriminator = Discriminator::read(api, base, node);
+    let is_union = node.get("oneOf").or(node.get("anyOf")).is_some();
+    if !is_union && super::discriminator::default_variant(api, base, node).is_some() {
+        super::discriminator::report_default(api, base);
+    }
     let mapped = discriminator.targets();
     let (includes_base, places) = match mapped.is_empty() {
         true => {

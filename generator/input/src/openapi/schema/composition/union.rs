@@ -236,6 +236,7 @@ fn choice(api: &Api, place: &Position, parts: &[Part], node: &Tree) -> Choice {
         .collect();
     let mut values = discriminator.values(api, &objects);
     discriminator.add_listed(api, &objects, &mut values);
+    let is_open = has_open_default(api, place, node, &discriminator.property, &objects);
     let mut branches = Vec::new();
     let mut unidentified = None;
     for (part, values) in objects.into_iter().zip(values) {
@@ -262,6 +263,9 @@ fn choice(api: &Api, place: &Position, parts: &[Part], node: &Tree) -> Choice {
         }
     }
     let mut property = discriminator.property;
+    if is_open {
+        property.clear();
+    }
     if let Some(variant) = unidentified.filter(|_| !property.is_empty()) {
         api.found.borrow_mut().push(
             Diagnostic::warning(
@@ -299,6 +303,32 @@ fn choice(api: &Api, place: &Position, parts: &[Part], node: &Tree) -> Choice {
         branches,
         properties: counted,
         required: BTreeSet::new(),
+    }
+}
+
+/// Whether the variant of `defaultMapping` (3.2) takes any other value of `property`, which the other variants have as
+/// constants. The constants then identify those, and the property is an argument of the default variant.
+fn has_open_default(
+    api: &Api,
+    place: &Position,
+    node: &Tree,
+    property: &str,
+    objects: &[&Part],
+) -> bool {
+    let Some(default) = discriminator::default_variant(api, place, node) else {
+        return false;
+    };
+    let open: Vec<&&Part> = objects
+        .iter()
+        .filter(|part| !has_constant(api, &part.schema, property))
+        .collect();
+    match open[..] {
+        [] => false,
+        [only] if reference::steps(api, &only.place).contains(&default) => true,
+        _ => {
+            discriminator::report_default(api, place);
+            false
+        }
     }
 }
 
