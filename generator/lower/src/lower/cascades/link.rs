@@ -72,13 +72,6 @@ pub struct Parent<'a> {
 }
 
 impl<'a> Parent<'a> {
-    /// `type_name` without the provider's prefix.
-    pub fn short(self, type_name: &str) -> &str {
-        let rest = type_name.strip_prefix(&self.provider.name);
-        rest.and_then(|rest| rest.strip_prefix('_'))
-            .unwrap_or(type_name)
-    }
-
     /// The cascade to the objects of `child_type` whose `attribute` equals the parent's `parent_attribute`.
     pub fn link(
         self,

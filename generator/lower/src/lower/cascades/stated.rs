@@ -62,7 +62,7 @@ fn cascades_of_line(
     line: &str,
     declined: &BTreeSet<String>,
 ) -> Result<Vec<Cascade>, Fault> {
-    let own = parent.short(parent.type_name);
+    let own = parent.provider.without_prefix(parent.type_name);
     if !super::is_deleted(parent.resource) {
         return Err(Fault {
             message: format!(
@@ -114,7 +114,7 @@ fn types_named<'a>(parent: Parent<'a>, name: &str) -> Result<Vec<&'a str>, Fault
     let is_named = |type_name: &&str| {
         [
             *type_name,
-            parent.short(type_name),
+            parent.provider.without_prefix(type_name),
             provider.entry_of(type_name),
         ]
         .contains(&name)
@@ -126,7 +126,7 @@ fn types_named<'a>(parent: Parent<'a>, name: &str) -> Result<Vec<&'a str>, Fault
     let referring: BTreeSet<_> = parent
         .referrers
         .iter()
-        .map(|child| parent.short(child.type_name))
+        .map(|child| parent.provider.without_prefix(child.type_name))
         .collect();
     let singular = crate::naming::singular(name);
     let by_noun = referring
@@ -134,7 +134,7 @@ fn types_named<'a>(parent: Parent<'a>, name: &str) -> Result<Vec<&'a str>, Fault
         .find(|short| short.ends_with(&singular))
         .map(|short| (*short).to_owned());
     let similar =
-        nearest(all.map(|type_name| parent.short(type_name)), name).map(|near| near.to_string());
+        nearest(all.map(|type_name| parent.provider.without_prefix(type_name)), name).map(|near| near.to_string());
     let help = match by_noun.or(similar) {
         _ if provider.candidates.contains_key(name) => {
             format!("confirm the candidate: list `{name}` under `resources`")
@@ -179,7 +179,7 @@ fn links<'a>(
         links.extend(argument.zip(parent.resource.key().map(String::as_str)));
     }
     if links.is_empty() {
-        let (own, child) = (parent.short(parent.type_name), parent.short(child_type));
+        let (own, child) = (parent.provider.without_prefix(parent.type_name), parent.provider.without_prefix(child_type));
         return Err(Fault {
             message: format!("no argument of `{child}` is known to refer to `{own}`"),
             help: format!(
@@ -192,7 +192,7 @@ fn links<'a>(
 }
 
 fn explain(parent: Parent<'_>, child_type: &str, attribute: &str, obstacle: Obstacle) -> Fault {
-    let (own, child) = (parent.short(parent.type_name), parent.short(child_type));
+    let (own, child) = (parent.provider.without_prefix(parent.type_name), parent.provider.without_prefix(child_type));
     let (why, help) = match obstacle {
         Obstacle::NoAttribute => (
             format!("it has no attribute `{attribute}` that holds an id outside a list of objects"),
