@@ -5,6 +5,7 @@ mod binding;
 mod children;
 mod constants;
 mod containers;
+mod copies;
 mod corrections;
 mod further_keys;
 mod lines;

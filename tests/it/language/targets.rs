@@ -140,3 +140,50 @@ fn a_wrong_line_is_an_error() {
         );
     }
 }
+
+#[test]
+fn a_key_is_found_by_its_property_and_by_its_read() {
+    let calls = "post /CreateKey name! Key=accessKeyId,name
+        get /GetKey?id! - Key=accessKeyId,name
+        post /DeleteKey?id! - -
+        post /CreateShelf name! Shelf=id,name
+        get /GetShelf?id! - Shelf=id,name
+        post /DeleteShelf?id! - -
+        post /Allow accessKeyId!,level! -
+        post /Deny accessKeyId!,level! -";
+    let mut document = document(calls);
+    let text = json!({"type": "string"});
+    document["components"]["schemas"]["Shelf"]["properties"]["grants"] = json!({"type": "array",
+        "items": {"type": "object", "properties": {"accessKeyId": text, "level": text}}});
+    let mapping = "version: 7
+generate: {resources: listed, data_sources: none}
+resources:
+  key: {create: POST /CreateKey, read: GET /GetKey, delete: POST /DeleteKey, parameters: [id],
+    attributes: {id: {computed: true, from: accessKeyId}}}
+  shelf: {create: POST /CreateShelf, read: GET /GetShelf, delete: POST /DeleteShelf, parameters: [id],
+    attributes: {id: {computed: true}}}
+  widget:
+    create: POST /Allow
+    read: {list: GET /GetShelf, unwrap: grants, where: {accessKeyId: access_key_id}}
+    delete: {call: POST /Deny, body: full}
+    parameters: [id]
+    attributes: {id: {required: true}}";
+    let model = regenerated(None, &document, mapping);
+    assert_eq!(target(&model, "access_key_id"), "acme_key.id");
+    assert_eq!(target(&model, "id"), "acme_shelf.id");
+}
+
+#[test]
+fn a_scope_of_several_types_is_a_target_at_any_depth() {
+    let calls = "post /realms realm! Realm=realm
+        get /realms/{realm} - Realm=realm
+        delete /realms/{realm} - -
+        crud /realms/{realm}/boxes name! Box=id,name
+        crud /realms/{realm}/racks name! Rack=id,name
+        crud /widgets name!,route@Route Widget=id,name,route@Route";
+    let mut document = document(calls);
+    document["components"]["schemas"]["Route"] = json!({"type": "object",
+        "properties": {"realm": {"type": "string"}, "weight": {"type": "integer"}}});
+    let model = regenerated(None, &document, "version: 7");
+    assert_eq!(target(&model, "route.realm"), "acme_realm.realm");
+}

@@ -391,7 +391,7 @@ impl Configuration<'_> {
         }
         let name = site.name;
         let is_own_key = place.key == Some(name);
-        if (!is_own_key || name.ends_with("_id"))
+        if (!is_own_key || name == "id" || name.ends_with("_id"))
             && let Some(reference) = self.reference(site, attribute, sample, place)
         {
             return reference;

@@ -100,7 +100,11 @@ fn kept(parent: Parent<'_>, (previous, updates): Lock<'_>) -> Vec<Cascade> {
     let Some(previous) = previous else {
         return Vec::new();
     };
-    let names = ["", parent.type_name, parent.provider.without_prefix(parent.type_name)];
+    let names = [
+        "",
+        parent.type_name,
+        parent.provider.without_prefix(parent.type_name),
+    ];
     if updates
         .iter()
         .any(|update| names.contains(&update.as_str()))

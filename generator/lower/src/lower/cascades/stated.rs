@@ -133,8 +133,11 @@ fn types_named<'a>(parent: Parent<'a>, name: &str) -> Result<Vec<&'a str>, Fault
         .iter()
         .find(|short| short.ends_with(&singular))
         .map(|short| (*short).to_owned());
-    let similar =
-        nearest(all.map(|type_name| parent.provider.without_prefix(type_name)), name).map(|near| near.to_string());
+    let similar = nearest(
+        all.map(|type_name| parent.provider.without_prefix(type_name)),
+        name,
+    )
+    .map(|near| near.to_string());
     let help = match by_noun.or(similar) {
         _ if provider.candidates.contains_key(name) => {
             format!("confirm the candidate: list `{name}` under `resources`")
@@ -179,7 +182,10 @@ fn links<'a>(
         links.extend(argument.zip(parent.resource.key().map(String::as_str)));
     }
     if links.is_empty() {
-        let (own, child) = (parent.provider.without_prefix(parent.type_name), parent.provider.without_prefix(child_type));
+        let (own, child) = (
+            parent.provider.without_prefix(parent.type_name),
+            parent.provider.without_prefix(child_type),
+        );
         return Err(Fault {
             message: format!("no argument of `{child}` is known to refer to `{own}`"),
             help: format!(
@@ -192,7 +198,10 @@ fn links<'a>(
 }
 
 fn explain(parent: Parent<'_>, child_type: &str, attribute: &str, obstacle: Obstacle) -> Fault {
-    let (own, child) = (parent.provider.without_prefix(parent.type_name), parent.provider.without_prefix(child_type));
+    let (own, child) = (
+        parent.provider.without_prefix(parent.type_name),
+        parent.provider.without_prefix(child_type),
+    );
     let (why, help) = match obstacle {
         Obstacle::NoAttribute => (
             format!("it has no attribute `{attribute}` that holds an id outside a list of objects"),

@@ -8,7 +8,7 @@
 
 use super::sites::{Name, Site};
 use crate::model::reference::Target;
-use crate::model::{Argument, Operation, Presence, Provider, Resource};
+use crate::model::{Argument, Fact, Operation, Presence, Provider, Resource};
 use crate::naming::fold;
 use std::collections::BTreeMap;
 
@@ -28,11 +28,11 @@ impl<'a> Keys<'a> {
             by_property: BTreeMap::new(),
             by_parameter: BTreeMap::new(),
         };
-        for (type_name, resource) in provider.possible_targets() {
-            let Some(key) = resource.key() else {
+        for (type_name, resource) in &provider.resources {
+            let Some(key) = own_key(resource) else {
                 continue;
             };
-            let target = (type_name, key.as_str());
+            let target = (type_name.as_str(), key.as_str());
             if provider.without_prefix(type_name) == key && is_scope(provider, target) {
                 keys.scopes.insert(key.as_str(), target);
             }
@@ -80,6 +80,22 @@ impl<'a> Keys<'a> {
         let is_named = type_name.rsplit('_').next() == name.stem().rsplit('_').next();
         is_named.then_some((type_name, key))
     }
+}
+
+/// The key in its path, or else the assigned id in the query of its read.
+fn own_key(resource: &Resource) -> Option<&String> {
+    if Fact::Association.is_among(&resource.reasons) {
+        return None;
+    }
+    let reads = resource.operations.read.iter();
+    let mut in_query = reads
+        .flat_map(|read| read.query.values())
+        .filter_map(Argument::attribute);
+    let is_assigned = |name: &&String| {
+        let attribute = resource.attributes.get(name.as_str());
+        attribute.is_some_and(|attribute| attribute.presence == Presence::Computed)
+    };
+    resource.key().or_else(|| in_query.find(is_assigned))
 }
 
 fn is_scope(provider: &Provider, (type_name, key): Target<'_>) -> bool {
