@@ -289,6 +289,7 @@ previous_tag() {
 }
 
 # package [OPTION...]. gen refuses a breaking change since the previous tag, unless the major version rises.
+# A build follows the dry run of the same version, so gen only warns of the files that it replaces.
 package() (
   local gen tag scratch
   gen=$(gen_command)
@@ -298,7 +299,7 @@ package() (
   if [[ -n $tag ]] && git -C "$crate" show "$tag:./model.yaml" >"$scratch/$tag.yaml" 2>/dev/null; then
     set -- "$@" --previous "$tag=$scratch/$tag.yaml"
   fi
-  "$gen" package --version "$version" --crate "$crate" "$@"
+  "$gen" package --version "$version" --crate "$crate" --replace "$@"
 )
 
 sign() {

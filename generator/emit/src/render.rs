@@ -24,7 +24,7 @@ mod workers;
 
 pub use coverage::coverage_page;
 pub use page_size::PageSizes;
-pub use publishing::REGISTRY_MANIFEST;
+pub use publishing::{REGISTRY_MANIFEST, UpgradeView, upgrade_guide};
 pub use unrecorded::paths_of_model;
 
 use crate::files::{Destination, Handwritten, Problem};
@@ -83,6 +83,7 @@ const TEMPLATES: &[(&str, &str)] = &[
     template!("docs/resource-behavior.md"),
     template!("docs/custom.md"),
     template!("docs/page.md"),
+    template!("docs/upgrade.md"),
     template!("examples/example.tf"),
 ];
 

@@ -11,6 +11,7 @@
 //! | Which use an API, or a mock of it? | `test`, `mock`, `import` |
 //! | Which print the manual? | `guide`, `manual`, `skill`, with its `pages` |
 //! | Which previous model does a run continue? | `crate_lock`, `regenerate`, `unused_lock` |
+//! | What has changed since the last release? | `released` |
 //! | What do `--sdk`, `--beside` and `--watch` do? | `sdk`, `beside`, `watch` |
 //! | Which hand-written code is missing, or has changed? | `stubs`, `hand_written`, `rust_code` |
 //! | How are results printed? | `report`, `overview`, `findings`, `progress` |
@@ -48,6 +49,7 @@ mod project;
 mod proofs;
 mod provider;
 mod regenerate;
+mod released;
 mod report;
 mod review;
 mod runtime;

@@ -9,7 +9,7 @@ use super::proofs::Stale;
 use super::regenerate::{self, Changelog};
 use super::review::{Counts, Reviews};
 use super::stubs::{self, Stubs};
-use super::{DIFFERS, DONE, WRONG, project, report, sdk, watch};
+use super::{DIFFERS, DONE, WRONG, project, released, report, sdk, watch};
 use crate::diagnostic::Sink;
 use crate::evolve::{Change, changelog};
 use crate::files::{self, Comparison, Destination, FileSet, Problem, Writing, Written};
@@ -233,8 +233,13 @@ fn output_crate(
         print(&files, format);
         return Ok((DONE, None));
     }
-    let is_noted = !changes.is_empty() || changelog.was_amended();
-    let noted = |old: Option<&str>| changelog.amend(old, changes);
+    let mut unreleased = None;
+    if !changes.is_empty() {
+        unreleased = released::unreleased(&arguments.input, model, folder);
+    }
+    let to_note = unreleased.as_deref().unwrap_or(changes);
+    let is_noted = !to_note.is_empty() || changelog.was_amended();
+    let noted = |old: Option<&str>| changelog.amend(old, to_note);
     let progress = Progress::start("rendering the crate");
     if arguments.check {
         let mut comparison = Comparison::new(folder)?.or_recorded(paths_of_model)?;

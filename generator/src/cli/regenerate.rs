@@ -78,7 +78,6 @@ pub fn changes(
         .iter()
         .filter(|one| one.first().breaking)
     {
-        let change = entry.first();
         let message = format!("breaking change: {}", entry.sentence());
         let (message, accept) = match input.strict {
             true => (
@@ -91,8 +90,8 @@ pub fn changes(
             "undo the change in the mapping, or {accept} and tell users: \"{}\"",
             entry.advice()
         );
-        if !change.hint.is_empty() {
-            help += &format!(" {}", change.hint);
+        for hint in entry.hints() {
+            help += &format!(" {hint}");
         }
         if sink.diagnostics().is_empty() {
             help += &format!(" ({AFRESH})");

@@ -7,11 +7,15 @@ use std::fs::{self, File};
 use std::io::{self, Write as _};
 use std::os::unix::fs::{MetadataExt as _, PermissionsExt as _};
 use std::path::{Path, PathBuf};
+use std::sync::OnceLock;
 use tempfile::NamedTempFile;
 use tfsdk_conventions::text::Encoding;
 
 /// As many as Linux follows.
 const MOST_LINKS: usize = 40;
+
+/// The folder of [`keep_turn`].
+static KEPT: OnceLock<File> = OnceLock::new();
 
 /// Replaces the file in one step, so that a kill or a full disk leaves the old text or the new one. The file keeps its
 /// permissions, and a symbolic link to it stays.
@@ -89,7 +93,31 @@ fn folder_of(path: &Path) -> &Path {
 #[must_use]
 pub fn take_turn(path: &Path) -> Option<File> {
     let folder = File::open(folder_of(&target(path))).ok()?;
+    if KEPT.get().is_some_and(|kept| is_same_file(kept, &folder)) {
+        return None;
+    }
     folder.lock().ok().map(|()| folder)
+}
+
+/// Takes the turn of `folder` until the process ends, for a command that reads and writes several of its files.
+/// `on_wait` is called if another `gen` has the turn.
+pub fn keep_turn(folder: &Path, on_wait: impl FnOnce()) {
+    let Ok(folder) = File::open(Path::new(".").join(folder)) else {
+        return;
+    };
+    if matches!(folder.try_lock(), Err(fs::TryLockError::WouldBlock)) {
+        on_wait();
+        let _ = folder.lock();
+    }
+    let _ = KEPT.set(folder);
+}
+
+fn is_same_file(first: &File, second: &File) -> bool {
+    let identity = |file: &File| {
+        let metadata = file.metadata().ok()?;
+        Some((metadata.dev(), metadata.ino()))
+    };
+    identity(first) == identity(second)
 }
 
 /// Creates the folder of the file, if it is missing.

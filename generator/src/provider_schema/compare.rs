@@ -444,6 +444,7 @@ impl Log {
             what: crate::report::one_line(what),
             advice: advice.to_owned(),
             hint: hint.to_owned(),
+            new_name: None,
         });
     }
 

@@ -151,7 +151,22 @@ fn the_next_release_follows_the_record_and_joins_the_mirror() {
     );
 
     fs::write(folder.join("mapping.yaml"), mapping).expect("written");
-    succeed(folder, &format!("{PACKAGE} 1.3.0"));
+    let unchanged = succeed(folder, "diff --released");
+    assert!(unchanged.starts_with("0 changes"), "{unchanged}");
+
+    // The record of the live test has a failed import.
+    let failed = gen_in(folder, &format!("{PACKAGE} 1.3.0")).output();
+    let failed = failed.expect("gen runs");
+    let printed = String::from_utf8_lossy(&failed.stderr);
+    assert!(
+        !failed.status.success() && printed.contains("failed for `vineyard_press`"),
+        "{printed}"
+    );
+    assert!(!folder.join("dist/1.3.0").exists());
+    let waiver = "resources: {vineyard_press: {skip: an import has no secrets}}";
+    fs::write(folder.join("overrides.yaml"), waiver).expect("written");
+    let waived = succeed(folder, &format!("{PACKAGE} 1.3.0"));
+    assert!(waived.contains("an import has no secrets"), "{waived}");
     let text = |name| fs::read_to_string(mirror.join(name)).expect("a file of the mirror");
     let index: Json = text("index.json").parse().expect("JSON");
     assert_eq!(index, json!({"versions": {"1.2.0": {}, "1.3.0": {}}}));

@@ -130,6 +130,129 @@ fn a_changelog_only_gains_lines() {
     }
 }
 
+#[test]
+fn a_release_takes_the_unreleased_entries() {
+    let old = drinks(None, "a: {type: string}", "");
+    let new = drinks(None, "a: {type: string}, b: {type: string}", "");
+    let mut changes = diff(&old, &new);
+    changes.retain(|change| change.kind == "resource");
+    for (before, other, after) in [
+        (
+            "# Log\n\n## 1.0.0\n",
+            None,
+            "# Log\n\n## [1.1.0]\n\n### Added\n\nNEW\n\n## 1.0.0\n",
+        ),
+        (
+            "## [Unreleased]\r\n\r\n### Added\r\n\r\nNEW\r\n- Mine.\r\n",
+            None,
+            "## [Unreleased]\r\n\r\n## [1.1.0]\r\n\r\n### Added\r\n\r\nNEW\r\n- Mine.\r\n",
+        ),
+        (
+            "## Unreleased\n### Fixed\n- Mine,\n  ```\n- code\n  ```\n\n## v1.1.0 - soon\n\n### Added\n\nNEW\n",
+            None,
+            "## Unreleased\n\n## v1.1.0 - soon\n\n### Added\n\nNEW\n\n### Fixed\n\n- Mine,\n  ```\n- code\n  ```\n",
+        ),
+        (
+            "## 1.0.0\n- Old.\n",
+            Some("## Unreleased\n### Added\n- Old.\n- Theirs.\n"),
+            "## [1.1.0]\n\n### Added\n\n- Theirs.\nNEW\n\n## 1.0.0\n- Old.\n",
+        ),
+    ] {
+        let release = changelog::Release {
+            version: "1.1.0",
+            changes: &changes,
+            other_changelog: other,
+            otherwise: "Nothing.",
+        };
+        let [before, after] = [before, after]
+            .map(|text| text.replace("NEW", "- Resource `bar_drink`: `b` was added."));
+        assert_eq!(changelog::released(Some(&before), &release), after);
+        assert_eq!(changelog::released(Some(&after), &release), after);
+    }
+}
+
+proptest::proptest! {
+    #[test]
+    fn a_release_loses_no_entry_of_a_changelog(
+        lines in proptest::collection::vec("|## Unreleased|## 1\\.[01]\\.0|### (Added|Own)|- [a-c]|  more|text|```", 0..12)
+    ) {
+        let release = changelog::Release {
+            version: "1.1.0",
+            changes: &[],
+            other_changelog: None,
+            otherwise: "Nothing.",
+        };
+        let after = changelog::released(Some(&lines.join("\n")), &release);
+        for line in lines.iter().filter(|line| !line.is_empty() && !line.starts_with("###")) {
+            proptest::prop_assert!(after.lines().any(|kept| kept == line), "{}", after);
+        }
+    }
+}
+
+#[test]
+fn a_like_property_in_place_of_a_removed_one_gets_the_rename_that_keeps_it() {
+    let size = |name: &str| format!("{name}: {{type: integer, description: Its size.}}");
+    let within = |members: String| {
+        format!("cup: {{type: object, readOnly: true, properties: {{{members}}}}}")
+    };
+    let bare = |name: &str| format!("{name}: {{type: string}}");
+    let other = "litres: {type: integer, description: Another thing.}";
+    for (before, after, line) in [
+        (
+            size("volume"),
+            size("maxLitres"),
+            Some("max_litres: {rename: volume}"),
+        ),
+        (
+            size("volume"),
+            format!("{}, {other}", size("room")),
+            Some("room: {rename: volume}"),
+        ),
+        (
+            within(size("volume")),
+            within(size("room")),
+            Some("cup.room: {rename: volume}"),
+        ),
+        (bare("title"), bare("label"), Some("label: {rename: title}")),
+        (size("volume"), other.to_owned(), None),
+        (
+            size("volume"),
+            "room: {type: boolean, description: Its size.}".to_owned(),
+            None,
+        ),
+        (
+            bare("title"),
+            format!("{}, {}", bare("label"), bare("remark")),
+            None,
+        ),
+        (
+            format!("{}, {}", bare("label"), bare("remark")),
+            bare("title"),
+            None,
+        ),
+    ] {
+        let old = drinks(None, &format!("name: {{type: string}}, {before}"), "");
+        let after = format!("name: {{type: string}}, {after}");
+        let printed = sentences(&old, &drinks(Some(&old), &after, ""));
+        let Some(line) = line else {
+            assert!(
+                printed.contains("was removed") && !printed.contains("rename:"),
+                "{printed}"
+            );
+            continue;
+        };
+        assert_eq!(printed.matches(line).count(), 1, "{printed}");
+        let kept = drinks(Some(&old), &after, &format!("attributes: {{{line}}}"));
+        assert_eq!(sentences(&old, &kept), "");
+        let changes = diff(&old, &kept);
+        assert!(
+            changes
+                .iter()
+                .any(|change| change.what.starts_with("now uses the API's"))
+        );
+    }
+}
+
 fn sentences(old: &Provider, new: &Provider) -> String {
     let changes = diff(old, new).into_iter().filter(|one| one.breaking);
     changes

@@ -7,12 +7,13 @@ use serde_json::{Value as Json, json};
 use std::process::Command;
 use tests::build;
 
-const PACKAGE: &str = "\"$GEN\" package --runtimes runtimes --version";
-const NAME: &str = "terraform-provider-acme";
-const RECORD: &str = "vendor_acme.released.yaml";
-const LOCK: &str = "vendor_acme.lock.yaml";
-const MAPPING: &str = "provider: {name: acme, registry: vendor/acme}\n";
-const RENAMED: &str = "resources: {widget: {at: /widgets, attributes: {size: {rename: width}}}}";
+pub(super) const PACKAGE: &str = "\"$GEN\" package --runtimes runtimes --version";
+pub(super) const NAME: &str = "terraform-provider-acme";
+pub(super) const RECORD: &str = "vendor_acme.released.yaml";
+pub(super) const LOCK: &str = "vendor_acme.lock.yaml";
+pub(super) const MAPPING: &str = "provider: {name: acme, registry: vendor/acme}\n";
+pub(super) const RENAMED: &str =
+    "resources: {widget: {at: /widgets, attributes: {size: {rename: width}}}}";
 
 /// A project whose widgets have these properties.
 pub(super) fn project(properties: Json) -> Repository {
@@ -28,7 +29,7 @@ pub(super) fn project(properties: Json) -> Repository {
 }
 
 /// What the runtime for `platform` says of itself.
-fn stamp(platform: &str) -> String {
+pub(super) fn stamp(platform: &str) -> String {
     let output = Command::new(build::program("gen-runtime"))
         .arg("--version")
         .output();
@@ -50,13 +51,13 @@ pub(crate) fn write_runtimes(folder: &std::path::Path) {
     }
 }
 
-fn with_runtimes() -> Repository {
+pub(super) fn with_runtimes() -> Repository {
     let project = project(json!({"size": {"type": "integer"}}));
     write_runtimes(&project.path().join("runtimes"));
     project
 }
 
-fn package(project: &Repository, arguments: &str, code: i32) -> String {
+pub(super) fn package(project: &Repository, arguments: &str, code: i32) -> String {
     project.shell(&format!("{PACKAGE} {arguments}"), code)
 }
 
@@ -138,10 +139,7 @@ fn a_breaking_change_needs_a_major_version_also_after_an_install_or_a_pre_releas
     assert_eq!(mirrored(&project, "index.json"), versions);
 
     let whole = project.read(RECORD);
-    project.write(
-        RECORD,
-        &whole[..whole.find("\ndata_sources:").expect("data sources")],
-    );
+    project.write(RECORD, &whole[..whole.len() / 2]);
     assert_has(&package(&project, "2.1.0", 1), &["was edited"]);
 }
 
@@ -227,7 +225,7 @@ fn only_the_right_runtime_is_packaged() {
     }
 
     package(&project, "1.0.0 --platform darwin_arm64,linux_amd64", 0);
-    package(&project, "1.0.0 --platform linux_amd64", 0);
+    package(&project, "1.0.0 --platform linux_amd64 --replace", 0);
     assert_eq!(project.shell("find dist -name '*darwin*'", 0), "");
     let archives = &mirrored(&project, "1.0.0.json")["archives"];
     assert_eq!(archives.as_object().map(serde_json::Map::len), Some(1));
@@ -277,12 +275,18 @@ fn gpg_signs_a_release_or_nothing_is_written() {
         diff -r -x .gitignore dist again
         {PACKAGE} 1.0.0
         gpg --verify dist/1.0.0/release/*SUMS{{.sig,}}
-        {PACKAGE} 1.0.0 --platform linux_amd64
+        if {PACKAGE} 1.0.0 --platform linux_amd64; then exit 9; fi
+        {PACKAGE} 1.0.0 --platform linux_amd64 --replace
         test ! -e dist/1.0.0/release/*.sig"#
     );
     assert_has(
         &with_runtimes().shell(&script, 0),
-        &["`gpg` has failed", "Good signature"],
+        &[
+            "`gpg` has failed",
+            "Good signature",
+            "only RSA and DSA",
+            "SHA256SUMS.sig",
+        ],
     );
 }
 

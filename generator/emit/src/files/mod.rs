@@ -27,6 +27,7 @@ mod writer;
 pub use compare::{Comparison, Difference, summary};
 pub use disk::Problem;
 pub use handwritten::{HANDWRITTEN, Handwritten};
+pub use record::RECORD;
 pub use write::{Writing, Written};
 
 use paths::Paths;

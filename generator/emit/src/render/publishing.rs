@@ -30,6 +30,23 @@ const COPIED: [(&str, &str); 8] = [
     copied!("scripts/", "release.sh"),
 ];
 
+/// The upgrade guide of a major version.
+#[derive(serde::Serialize)]
+pub struct UpgradeView {
+    pub version: String,
+    /// `2` for 2.0.0, and `0.5` for 0.5.0.
+    pub series: String,
+    pub constraint: String,
+    /// As Markdown.
+    pub changes: String,
+}
+
+/// # Errors
+/// The template does not fit the view.
+pub fn upgrade_guide(view: &UpgradeView) -> Result<String, Problem> {
+    super::text("docs/upgrade.md", view)
+}
+
 impl<To: Destination> Printer<'_, To> {
     pub(super) fn print_publishing(&mut self, model: &Provider) -> Result<(), Problem> {
         for (path, text) in COPIED {

@@ -1,4 +1,6 @@
-//! Adds the changes between two models to the provider's `CHANGELOG.md` (Keep a Changelog). No line is removed.
+//! Adds the changes between two models to the provider's `CHANGELOG.md` (Keep a Changelog). No entry is removed.
+//!
+//! `gen provider` adds to the section `[Unreleased]`, and `gen package` moves that under the version's heading.
 
 use super::{Change, Entry, Rule};
 
@@ -26,49 +28,222 @@ pub fn section(changes: &[Change]) -> String {
 /// Adds `changes` to the unreleased section of `changelog`, or of a new one, and skips entries that it already has.
 pub fn merged(changelog: Option<&str>, changes: &[Change]) -> String {
     let text = changelog.unwrap_or(HEAD);
-    let mut lines: Vec<String> = text.lines().map(str::to_owned).collect();
-    let is_unreleased =
-        |line: &str| line.starts_with("## ") && line.to_lowercase().contains("unreleased");
-    let mut start = next(&lines, 0, is_unreleased);
-    if start == lines.len() {
-        let first = next(&lines, 0, ends_release);
-        start = paragraph(&mut lines, first, vec![UNRELEASED.to_owned()]);
+    let mut lines = lines_of(text);
+    let start = unreleased(&mut lines);
+    add(&mut lines, start, entries_of(changes));
+    joined(&lines, text)
+}
+
+/// What the section of a new version is made of, beside the unreleased entries.
+pub struct Release<'a> {
+    pub version: &'a str,
+    /// Since the last release.
+    pub changes: &'a [Change],
+    /// Another changelog of the provider, whose unreleased entries count too.
+    pub other_changelog: Option<&'a str>,
+    /// The text for a section without entries.
+    pub otherwise: &'a str,
+}
+
+/// Moves the unreleased entries of `changelog` into the section of the version, and adds the missing ones.
+pub fn released(changelog: Option<&str>, release: &Release<'_>) -> String {
+    let text = changelog.unwrap_or(HEAD);
+    let mut lines = lines_of(text);
+    let start = open_version(&mut lines, release.version);
+    if let Some(other) = release.other_changelog {
+        let mut other = lines_of(other);
+        let other_start = unreleased(&mut other);
+        let mut entries = entries_at(&other, other_start);
+        entries.retain(|(_, entry)| !lines.contains(&entry[0]));
+        add(&mut lines, start, entries);
     }
-    let mut changes = Vec::from_iter(changes.iter().filter_map(for_users));
-    changes.dedup();
-    let all = super::entries(&changes);
-    for (rank, heading) in HEADINGS.into_iter().enumerate() {
-        let release = &lines[..next(&lines, start + 1, ends_release)];
-        let under_heading = all
-            .iter()
-            .filter(|entry| heading_of(entry.first()) == heading);
-        let mut entries: Vec<_> = under_heading
-            .map(line)
-            .filter(|entry| !release[start..].contains(entry))
-            .collect();
-        entries.dedup();
-        if entries.is_empty() {
-            continue;
-        }
-        let found = next(release, start, |line| line.trim_end() == heading);
-        if found == release.len() {
-            let at = next(release, start, |line| {
-                HEADINGS[rank..].contains(&line.trim_end())
-            });
-            let head = [heading.to_owned(), String::new()];
-            paragraph(&mut lines, at, head.into_iter().chain(entries).collect());
-        } else {
-            let group = &release[..next(release, found + 1, |line| line.starts_with("### "))];
-            let at = group
-                .iter()
-                .rposition(|line| !line.trim().is_empty())
-                .unwrap_or(found)
-                + 1;
-            lines.splice(at..at, entries);
-        }
+    add(&mut lines, start, entries_of(release.changes));
+    if body(&lines, start).iter().all(|line| is_blank(line)) {
+        let end = next(&lines, start + 1, ends_release);
+        paragraph(&mut lines, end, vec![release.otherwise.to_owned()]);
     }
-    let ending = if text.contains("\r\n") { "\r\n" } else { "\n" };
+    joined(&lines, text)
+}
+
+/// Each version with the Markdown below its heading for breaking changes, if it has any.
+pub fn breaking_changes(changelog: &str) -> Vec<(String, String)> {
+    let lines = lines_of(changelog);
+    let mut found = Vec::new();
+    let mut start = next(&lines, 0, ends_release);
+    while start < lines.len() {
+        let section = body(&lines, start);
+        let heading = next(section, 0, |line| {
+            line.trim_end().eq_ignore_ascii_case(HEADINGS[0])
+        });
+        if let Some(version) = version_of(&lines[start])
+            && heading < section.len()
+        {
+            let end = next(section, heading + 1, is_group);
+            let text = section[heading + 1..end].join("\n");
+            found.push((version.to_owned(), text.trim().to_owned()));
+        }
+        start += 1 + section.len();
+    }
+    found.retain(|(_, text)| !text.is_empty());
+    found
+}
+
+/// The version of the first section that has one.
+pub fn latest_version(changelog: &str) -> Option<&str> {
+    changelog.lines().find_map(version_of)
+}
+
+/// The heading of a group, such as `### Added`, and the lines of one entry in it.
+type Listed = (String, Vec<String>);
+
+fn lines_of(text: &str) -> Vec<String> {
+    text.lines().map(str::to_owned).collect()
+}
+
+/// With the line ends of `original`.
+fn joined(lines: &[String], original: &str) -> String {
+    let ending = if original.contains("\r\n") {
+        "\r\n"
+    } else {
+        "\n"
+    };
     lines.join(ending) + ending
+}
+
+/// The position of the heading of the unreleased section, which it adds if it is missing.
+fn unreleased(lines: &mut Vec<String>) -> usize {
+    let start = next(lines, 0, is_unreleased);
+    if start < lines.len() {
+        return start;
+    }
+    let first = next(lines, 0, ends_release);
+    paragraph(lines, first, vec![UNRELEASED.to_owned()])
+}
+
+/// The position of the heading of `version`, whose section then has the unreleased entries.
+fn open_version(lines: &mut Vec<String>, version: &str) -> usize {
+    let is_version = |line: &str| version_of(line) == Some(version);
+    let heading = vec![format!("## [{version}]")];
+    let unreleased = next(lines, 0, is_unreleased);
+    let has_unreleased = unreleased < lines.len();
+    if next(lines, 0, is_version) == lines.len() {
+        if has_unreleased {
+            let rest = lines.split_off(unreleased + 1);
+            let start = paragraph(lines, unreleased + 1, heading);
+            lines.extend(rest);
+            return start;
+        }
+        let first = next(lines, 0, ends_release);
+        return paragraph(lines, first, heading);
+    }
+    let mut entries = Vec::new();
+    if has_unreleased {
+        entries = entries_at(lines, unreleased);
+    }
+    if !entries.is_empty() {
+        let end = next(lines, unreleased + 1, ends_release);
+        lines.splice(unreleased + 1..end, [String::new()]);
+    }
+    let start = next(lines, 0, is_version);
+    add(lines, start, entries);
+    start
+}
+
+/// The lines of the section whose heading is at `start`.
+fn body(lines: &[String], start: usize) -> &[String] {
+    &lines[start + 1..next(lines, start + 1, ends_release)]
+}
+
+/// The entries of the section at `start`. Those above its first group count as changed.
+fn entries_at(lines: &[String], start: usize) -> Vec<Listed> {
+    let section = body(lines, start);
+    let is_item = |line: &str| line.starts_with(['-', '*']);
+    let mut entries = Vec::new();
+    let mut heading = "### Changed";
+    let mut position = section.iter().take_while(|line| is_blank(line)).count();
+    while position < section.len() {
+        if is_group(&section[position]) {
+            heading = section[position].trim_end();
+            position += 1;
+        } else {
+            let is_other = |line: &str| is_group(line) || is_item(line);
+            let from = position + usize::from(is_item(&section[position]));
+            let end = next(section, from, is_other);
+            let text = section[position..end].join("\n");
+            entries.push((heading.to_owned(), lines_of(text.trim_end())));
+            position = end;
+        }
+        position += section[position..]
+            .iter()
+            .take_while(|line| is_blank(line))
+            .count();
+    }
+    entries
+}
+
+fn entries_of(changes: &[Change]) -> Vec<Listed> {
+    let mut changes: Vec<Change> = changes.iter().filter_map(for_users).collect();
+    changes.dedup();
+    super::entries(&changes)
+        .iter()
+        .map(|entry| (heading_of(entry.first()).to_owned(), vec![line(entry)]))
+        .collect()
+}
+
+/// Adds the entries that the section at `start` lacks.
+fn add(lines: &mut Vec<String>, start: usize, mut entries: Vec<Listed>) {
+    let section = body(lines, start);
+    entries.retain(|(_, entry)| !section.windows(entry.len()).any(|own| own == entry));
+    entries.sort_by_key(|(heading, _)| rank(heading));
+    entries.dedup();
+    for group in entries.chunk_by(|first, second| first.0 == second.0) {
+        let new = group.iter().flat_map(|(_, entry)| entry.clone()).collect();
+        add_to_group(lines, start, &group[0].0, new);
+    }
+}
+
+fn add_to_group(lines: &mut Vec<String>, start: usize, heading: &str, new: Vec<String>) {
+    let release = &lines[..next(lines, start + 1, ends_release)];
+    let found = next(release, start, |line| line.trim_end() == heading);
+    if found == release.len() {
+        let later = &HEADINGS[rank(heading)..];
+        let at = next(release, start, |line| later.contains(&line.trim_end()));
+        let head = [heading.to_owned(), String::new()];
+        paragraph(lines, at, head.into_iter().chain(new).collect());
+        return;
+    }
+    let group = &release[..next(release, found + 1, is_group)];
+    let last = group.iter().rposition(|line| !is_blank(line));
+    let at = last.unwrap_or(found) + 1;
+    lines.splice(at..at, new);
+}
+
+/// A group of the author's own comes last.
+fn rank(heading: &str) -> usize {
+    let position = HEADINGS.iter().position(|known| *known == heading);
+    position.unwrap_or(HEADINGS.len())
+}
+
+fn is_blank(line: &str) -> bool {
+    line.trim().is_empty()
+}
+
+fn is_group(line: &str) -> bool {
+    line.starts_with("### ")
+}
+
+fn is_unreleased(line: &str) -> bool {
+    line.starts_with("## ") && line.to_lowercase().contains("unreleased")
+}
+
+/// `1.2.0` for `## [1.2.0] - DATE` or `## v1.2.0`.
+fn version_of(heading: &str) -> Option<&str> {
+    if is_unreleased(heading) {
+        return None;
+    }
+    let title = heading.strip_prefix("## ")?;
+    let title = title.trim_start_matches([' ', '[', 'v']);
+    title.split([']', ' ']).next()
 }
 
 /// Another release, or the link definitions at the end of the file.

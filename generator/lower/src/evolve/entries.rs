@@ -31,9 +31,15 @@ fn key(change: &Change) -> (Rule, [&str; 4]) {
         _ if change.attribute.is_empty() => &change.name,
         _ => last_name(change),
     };
+    // A resource's `rename` also keeps the attribute of its data sources, which have no hint of their own.
+    let hint = if change.rule == Rule::Removed {
+        ""
+    } else {
+        change.hint.as_str()
+    };
     (
         change.rule,
-        [subject, &change.what, cause(&change.advice), &change.hint],
+        [subject, &change.what, cause(&change.advice), hint],
     )
 }
 
@@ -70,6 +76,14 @@ impl Entry<'_> {
             }
             all => format!("each of these {} ({})", first.what, subjects(all)),
         }
+    }
+
+    /// What the provider's author can do to avoid it.
+    pub fn hints(&self) -> Vec<&str> {
+        let mut hints: Vec<&str> = self.0.iter().map(|change| change.hint.as_str()).collect();
+        hints.retain(|hint| !hint.is_empty());
+        hints.dedup();
+        hints
     }
 
     /// What users have to do. Where that differs between attributes, the rest names those that it is for.

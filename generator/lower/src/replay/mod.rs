@@ -2,11 +2,13 @@
 
 mod baseline;
 mod nesting;
+mod packed;
 mod references;
 mod values;
 
 pub use baseline::baseline;
 pub(crate) use baseline::whole;
+pub use packed::{pack, unpack};
 
 use crate::check;
 use crate::diagnostic::{Code, Diagnostic, Sink, Stopped, nearest};
@@ -20,6 +22,7 @@ use crate::source::{self, Pointer, Position, Sources};
 /// # Errors
 /// The diagnostics are in `sink`.
 pub fn read(sources: &Sources, number: usize, sink: &mut Sink) -> Result<Provider, Stopped> {
+    let number = unpacked(sources, number, sink)?;
     check_format(sources, number, sink)?;
     let file = sources.file(number);
     let error = |message: String| Diagnostic::error(Code::ModelFile, message);
@@ -42,6 +45,25 @@ pub fn read(sources: &Sources, number: usize, sink: &mut Sink) -> Result<Provide
     }
     sink.stop_if_errors()?;
     Ok(model)
+}
+
+/// The number of the file with the model, which the record of a release has packed.
+fn unpacked(sources: &Sources, number: usize, sink: &mut Sink) -> Result<usize, Stopped> {
+    let file = sources.file(number);
+    let error = match unpack(&file.text) {
+        Ok(None) => return Ok(number),
+        Ok(Some(yaml)) => match sources.add(&file.path, yaml) {
+            Ok(inner) => return Ok(inner),
+            Err(error) => *error,
+        },
+        Err(cause) => {
+            let message = format!("the model in `{}` is damaged: {cause}", file.path.display());
+            Diagnostic::error(Code::ModelFile, message)
+                .help("restore the file from version control")
+        }
+    };
+    sink.push(error);
+    Err(Stopped)
 }
 
 /// Refuses a model from a newer `gen`, before its new fields can be reported as mistakes.
@@ -75,6 +97,7 @@ pub(crate) fn check_format(sources: &Sources, file: usize, sink: &mut Sink) -> R
 /// # Errors
 /// The diagnostics are in `sink`.
 pub fn checked(sources: &Sources, number: usize, sink: &mut Sink) -> Result<Provider, Stopped> {
+    let number = unpacked(sources, number, sink)?;
     let mut model = read(sources, number, sink)?;
     let mut faults = Faults { file: number, sink };
     refuse_retired(&model, &mut faults);

@@ -66,6 +66,10 @@ impl Address {
         self.host.is_some()
     }
 
+    pub fn may_be_in_terraform_registry(&self) -> bool {
+        self.host.as_deref().is_none_or(|host| host == HOSTS[0])
+    }
+
     /// The name of one of the provider's files in a project, such as `acme_pets.lock.yaml`.
     pub fn file_name(&self, ending: &str) -> String {
         format!("{}.{ending}", self.to_string().replace(['/', ':'], "_"))

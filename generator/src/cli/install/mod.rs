@@ -40,7 +40,7 @@ pub use successor::{Purpose, Request, Stop, Successor};
 
 use super::arguments::InputArguments;
 use super::unused_lock::UnusedLock;
-use super::{DONE, report};
+use super::{DONE, project, report};
 use crate::diagnostic::harmless;
 use crate::evolve::Change;
 use crate::files::Problem;
@@ -95,6 +95,9 @@ pub fn run(arguments: &Arguments, release: &str) -> u8 {
 
 fn install(arguments: &Arguments, release: &str) -> Result<(), Stop> {
     let input = &arguments.input;
+    if input.project.is_some() {
+        project::keep_turn(input);
+    }
     let history = History::of(input, arguments.out.as_deref(), arguments.mirror.as_deref())?;
     let request = Request {
         input,
@@ -103,7 +106,7 @@ fn install(arguments: &Arguments, release: &str) -> Result<(), Stop> {
         is_locked: arguments.locked,
         release,
     };
-    let next = request.successor()?;
+    let next = request.successor(None)?;
     let edits = request.edits(&next)?;
     if arguments.locked
         && let Some(problem) = edits.refusal(release)

@@ -9,11 +9,13 @@ use super::package::{self, Package};
 use super::version::Version;
 use crate::cli::arguments::InputArguments;
 use crate::cli::input::{self, Understood};
+use crate::cli::released::Record;
+use crate::cli::status::Inspection;
 use crate::cli::unused_lock::{self, UnusedLock};
 use crate::cli::{DIFFERS, DONE, WRONG, beside, project, regenerate, report};
 use crate::declared;
 use crate::diagnostic::Sink;
-use crate::evolve::{Change, Lock};
+use crate::evolve::{self, Change, Lock};
 use crate::files::Problem;
 use crate::model::{Beside, Provider};
 use crate::source::Sources;
@@ -72,7 +74,7 @@ pub struct Successor {
     pub package: Package,
     /// The version for `gen install`.
     pub(super) version: Version,
-    /// Since the lock. The breaking ones have been printed.
+    /// Since the lock. The breaking ones have been printed, unless a release is compared with the last one.
     pub(super) changes: Vec<Change>,
     /// Whether the project had no earlier install.
     pub(super) is_first: bool,
@@ -90,7 +92,8 @@ impl Successor {
 }
 
 impl Request<'_> {
-    pub fn successor(&self) -> Result<Successor, Stop> {
+    /// `inspection` sees the document before it is freed.
+    pub fn successor(&self, mut inspection: Option<&mut Inspection>) -> Result<Successor, Stop> {
         let (input, history) = (self.input, self.history);
         let shared = project::Copies::shared(input);
         let is_shared = shared.is_some();
@@ -101,8 +104,17 @@ impl Request<'_> {
             old,
             mut warnings,
             ..
-        } = input::understand_reviewed(input, &lock, &mut Vec::new(), |_, _| {}, &mut |_, _, _| {})
-            .ok_or(Stop::Reported)?;
+        } = input::understand_reviewed(input, &lock, &mut Vec::new(), |_, _| {}, &mut |api,
+                                                                                       mapping,
+                                                                                       (
+            lowered,
+            sink,
+        )| {
+            if let Some(inspection) = &mut inspection {
+                inspection.inspect(api, mapping, lowered, sink);
+            }
+        })
+        .ok_or(Stop::Reported)?;
         warnings.print();
         self.refuse_hand_written(&model)?;
         if !is_shared {
@@ -128,8 +140,13 @@ impl Request<'_> {
             Purpose::Install => "accept it",
             Purpose::Package => "release a major version",
         };
-        let changes = regenerate::changes(baseline, &model, old.as_ref(), input, accept)
-            .ok_or(Stop::Reported)?;
+        let changes = if old.is_none() && self.follows_release(&address) {
+            let previous = baseline.previous();
+            previous.map_or_else(Vec::new, |previous| evolve::diff(previous, &model))
+        } else {
+            regenerate::changes(baseline, &model, old.as_ref(), input, accept)
+                .ok_or(Stop::Reported)?
+        };
         if report::enforce_strict(input, complete, DONE) != DONE {
             report::err(&report::summary(&model, usize::MAX));
             return Err(Stop::Reported);
@@ -204,6 +221,12 @@ impl Request<'_> {
             project::mention_unequal_copies(self.input);
         }
         Ok(())
+    }
+
+    /// Then the changes since that release count, and the version decides whether they may break it.
+    fn follows_release(&self, address: &Address) -> bool {
+        let record = Record::find(&project::lock_folders(self.input), address);
+        matches!(self.purpose, Purpose::Package) && record.path().exists()
     }
 
     fn is_overridden(&self) -> bool {

@@ -67,6 +67,18 @@ pub fn checksum_line(checksum: &str, name: &str) -> String {
     format!("{checksum}  {name}\n")
 }
 
+/// The output of `sha256sum`, which puts `*` before a file that it has read as binary. By file name.
+pub fn parse_checksums(list: &str) -> BTreeMap<String, String> {
+    let entries = list.lines().filter_map(|line| line.split_once(' '));
+    let entry = |(checksum, name): (&str, &str)| {
+        (
+            name.trim_start_matches([' ', '*']).to_owned(),
+            checksum.to_lowercase(),
+        )
+    };
+    entries.map(entry).collect()
+}
+
 /// It has no entries for folders, which would change the `h1` of the zip but not of the unpacked package.
 pub fn zip(files: &Files, is_compressed: bool) -> io::Result<Vec<u8>> {
     let method = match is_compressed {
@@ -83,6 +95,12 @@ pub fn zip(files: &Files, is_compressed: bool) -> io::Result<Vec<u8>> {
         writer.write_all(&entry.bytes)?;
     }
     Ok(writer.finish()?.into_inner())
+}
+
+pub fn unzip_text(zip: &[u8], path: &str) -> io::Result<String> {
+    let mut archive = ZipArchive::new(Cursor::new(zip))?;
+    let file = archive.by_name(path)?;
+    io::read_to_string(file)
 }
 
 /// The files of a zip by their last names, so that none leads out of a folder.

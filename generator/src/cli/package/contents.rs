@@ -2,7 +2,7 @@
 
 use super::archive::{Entry, Files};
 use super::runtimes::Runtimes;
-use super::{DIST, Release, executable_suffix, old_provider, read};
+use super::{DIST, Release, executable, executable_suffix, old_provider, read};
 use crate::cli::install::{Successor, is_licence, sorted_entries};
 use crate::files::Problem;
 use crate::model::Provider;
@@ -102,6 +102,27 @@ impl Contents {
                     .to_owned(),
                 help: "add one that it approves, such as MPL-2.0, Apache-2.0 or MIT".to_owned(),
             });
+        }
+        Ok(())
+    }
+
+    /// Terraform would install a truncated executable, and fail to start it.
+    pub fn check_executables(&self) -> Result<(), Problem> {
+        for (platform, files) in &self.platforms {
+            let mut executables = files.iter().filter(|(_, entry)| entry.is_executable);
+            if let Some((name, entry)) =
+                executables.find(|(_, entry)| executable::is_truncated(&entry.bytes))
+            {
+                return Err(Problem {
+                    sentence: format!(
+                        "the executable `{name}` for {platform} is truncated after {} bytes",
+                        entry.bytes.len()
+                    ),
+                    help:
+                        "download or build the runtime or the provider again; nothing was written"
+                            .to_owned(),
+                });
+            }
         }
         Ok(())
     }

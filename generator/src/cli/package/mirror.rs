@@ -23,16 +23,13 @@ pub fn add(
 ) -> io::Result<()> {
     for folder in release.address.folders(mirror) {
         fs::create_dir_all(&folder)?;
-        // An earlier run may have had other platforms.
-        for path in sorted_entries(&folder) {
-            if file_name(&path).starts_with(&release.file("")) {
-                fs::remove_file(path)?;
-            }
-        }
         let mut archives = Map::new();
         for (platform, hashes) in hashes {
             let name = release.zip(platform);
             let (original, copy) = (zips.join(&name), folder.join(&name));
+            if copy.symlink_metadata().is_ok() {
+                fs::remove_file(&copy)?;
+            }
             fs::hard_link(&original, &copy).or_else(|_| fs::copy(&original, &copy).map(drop))?;
             let both = [
                 format!("h1:{}", hashes.contents),
@@ -50,6 +47,21 @@ pub fn add(
         )?;
     }
     Ok(())
+}
+
+/// The names and checksums of the zips that `folder`, that of the provider, lists for the release's version.
+pub fn checksums(folder: &Path, release: Release<'_>) -> Vec<(String, String)> {
+    let listing = fs::read(folder.join(format!("{}.json", release.version))).unwrap_or_default();
+    let listing: Json = serde_json::from_slice(&listing).unwrap_or_default();
+    let archives = listing["archives"].as_object().into_iter().flatten();
+    archives
+        .map(|(platform, archive)| {
+            let hashes = archive["hashes"].as_array().into_iter().flatten();
+            let mut zip_hashes = hashes.filter_map(|hash| hash.as_str()?.strip_prefix("zh:"));
+            let checksum = zip_hashes.next().unwrap_or_default();
+            (release.zip(platform), checksum.to_owned())
+        })
+        .collect()
 }
 
 fn versions(folder: &Path) -> Map<String, Json> {

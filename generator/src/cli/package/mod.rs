@@ -7,40 +7,52 @@
 //! | --- | --- |
 //! | Where do the runtimes come from? | `runtimes`, `download` |
 //! | What is in a zip? | `contents`, `old_provider`, `archive` |
-//! | May the provider have this version? | `previous`, `record` |
-//! | Which files are written? | `output`, `signature`, `mirror`, `pages` |
+//! | May the provider be released, and with this version? | `approval`, `versioning`, `packaged` |
+//! | Would a registry and Terraform take it? | `executable`, `signature`, `openpgp` |
+//! | Which files are written into `dist`? | `output`, `mirror` |
+//! | Which explain the release? | `notes`, `pages` |
 //! | What is printed? | `announcement` |
 
 mod announcement;
+mod approval;
 mod archive;
 mod contents;
 mod download;
+mod executable;
 mod mirror;
+mod notes;
 mod old_provider;
+mod openpgp;
 mod output;
+mod packaged;
 mod pages;
-mod previous;
-mod record;
 mod runtimes;
 mod signature;
+mod versioning;
+
+pub(super) use packaged::read_packaged;
 
 use super::arguments::{InputArguments, OF_DOCUMENTS};
 use super::install::{Address, History, Purpose, Request, Stop};
+use super::released::{Record, Released};
+use super::status::{Inspection, Status};
 use super::{DONE, project, regenerate};
-use crate::evolve::Lock;
+use crate::evolve::{Change, Lock};
 use crate::files::Problem;
+use crate::model::Provider;
 use announcement::Announcement;
 use clap::builder::PossibleValuesParser;
 use contents::Contents;
 use gen_runtime::PREFIX;
+use notes::Notes;
 use output::Staged;
-use previous::Previous;
-use record::Record;
+use pages::{PageFolder, Pages};
 use runtimes::Runtimes;
 use semver::Version;
 use signature::Signer;
 use std::io;
 use std::path::{Path, PathBuf};
+use versioning::Previous;
 
 /// Those for which a release of `gen` has a runtime.
 const PLATFORMS: [&str; 6] = [
@@ -55,19 +67,20 @@ const PLATFORMS: [&str; 6] = [
 const DIST: &str = "dist";
 
 const EXAMPLES: &str = "\
-It writes the files for a registry into dist/VERSION/release, the provider's pages into
-dist/VERSION/docs, and a mirror into dist/mirror. Commit the two files that it writes into the
-project: the lock, and NAMESPACE_NAME.released.yaml, by which it finds breaking changes.
+It prints the status of each type, and writes the files for a registry into dist/VERSION/release,
+and a mirror into dist/mirror. Commit what it writes into the project: the lock, the changelog,
+the pages in docs, and NAMESPACE_NAME.released.yaml, by which it finds breaking changes.
 
 Examples:
   gen package --version 1.2.0 --sign FINGERPRINT
   gen package --version 1.2.0 --platform linux_amd64,darwin_arm64 --runtimes runtimes
   gen package --version 1.2.0 --sign FINGERPRINT --locked    # in CI
 
-Exit codes: 0 done, 1 errors or a version that is too low, 2 usage, 3 `--locked` found differences";
+Exit codes: 0 done, 1 errors, a failed type or a version that is too low, 2 usage, 3 `--locked` found differences";
 
 #[derive(Debug, clap::Args)]
 #[command(after_help = EXAMPLES, disable_version_flag = true)]
+#[command(mut_arg("strict", |strict| strict.help("Exit with 1 if a type is unreviewed or unproven, if there are warnings, or if anything of the document is left out")))]
 pub struct Arguments {
     /// The provider's version, such as 1.2.0 or 2.0.0-rc1
     #[arg(long = "version", value_name = "VERSION", value_parser = version)]
@@ -101,7 +114,11 @@ pub struct Arguments {
     #[arg(long, value_name = "VERSION=FILE", value_parser = Previous::parse)]
     previous: Option<Previous>,
 
-    /// Fail if the lock or the record of the last release would change
+    /// Change or remove files of a version that is packaged already, and that nobody has received
+    #[arg(long)]
+    replace: bool,
+
+    /// Fail if the lock, the record of the last release or the pages would change
     #[arg(long, conflicts_with_all = ["lock", "no_lock", "update"])]
     locked: bool,
 
@@ -114,7 +131,7 @@ pub struct Arguments {
 }
 
 /// A tag's `v` is accepted. Terraform ignores build metadata, so two such versions would be one.
-fn version(text: &str) -> Result<Version, String> {
+pub(super) fn version(text: &str) -> Result<Version, String> {
     let parsed = Version::parse(text.strip_prefix('v').unwrap_or(text)).ok();
     let plain = parsed.filter(|version| version.build.is_empty());
     plain.ok_or_else(|| "expected a version such as 1.2.0 or 2.0.0-rc1".to_owned())
@@ -141,6 +158,22 @@ impl Release<'_> {
     fn zip(self, platform: &str) -> String {
         self.file(&format!("{platform}.zip"))
     }
+
+    fn is_zip(self, name: &str) -> bool {
+        let ending = name.strip_prefix(&self.file(""));
+        let platform = ending.and_then(|ending| ending.strip_suffix(".zip"));
+        platform.is_some_and(|platform| !platform.contains('/'))
+    }
+
+    /// The `names` for a message, without the start that they share.
+    fn endings(self, names: &[&str]) -> String {
+        let start = self.file("");
+        let endings: Vec<&str> = names
+            .iter()
+            .map(|name| name.strip_prefix(&start).unwrap_or(name))
+            .collect();
+        endings.join(", ")
+    }
 }
 
 fn executable_suffix(platform: &str) -> &'static str {
@@ -166,6 +199,7 @@ fn package_model(
     repository: Option<&str>,
 ) -> Result<(), Stop> {
     let input = &arguments.input;
+    project::keep_turn(input);
     let root = project::root(input);
     let out = arguments.out_in(root);
     let request = Request {
@@ -175,80 +209,152 @@ fn package_model(
         is_locked: arguments.locked,
         release: gen_release,
     };
-    let next = request.successor()?;
-    let release = arguments.release(&next.address);
+    let mut inspection = Inspection::open(input, Path::new(""))?;
+    let next = request.successor(Some(&mut inspection))?;
+    let (model, release) = (&next.model, arguments.release(&next.address));
+
     let record = Record::find(&project::lock_folders(input), &next.address);
-    if let Some(previous) = arguments.previous(&record)? {
-        if next.is_fresh() {
-            return Err(previous.lost_lock("no lock is used").into());
-        }
-        previous.admit(release.version, &next.model, input)?;
+    let previous = arguments.previous(&record)?;
+    let previous = previous.as_ref();
+    if let Some(previous) = previous
+        && next.is_fresh()
+    {
+        return Err(versioning::lost_lock(previous, "no lock is used").into());
     }
+    let changes = arguments.admit(previous, model)?;
+    let status = Status::new(
+        input,
+        model,
+        &project::crate_folder(input, model),
+        inspection,
+    )?;
+    approval::check(&status, input)?;
+
+    let crates = project::Crates::of(input).find(&model.name);
+    let crate_folder = crates.first().map(PathBuf::as_path);
+    let notes = Notes::of(root, crate_folder, release.version, previous, &changes)?;
+    let docs = PageFolder::of_project(root);
+    let mut pages = pages::render(model, root, input)?;
+    if model.docs {
+        pages.extend(pages::without_own(notes.guides()?, &docs.path));
+    }
+    let mut warnings: Vec<Problem> = notes.warning(release.version).into_iter().collect();
+    let has_new_pages = arguments.has_new_pages(&docs, &pages, &mut warnings);
+
     let edits = request.edits(&next)?;
-    let new_record = record.updated(release.version, next.package.yaml());
-    let changed_lock = edits.lock.is_some().then_some(edits.lock_path.as_path());
-    let changed = Vec::from_iter(
-        changed_lock
-            .into_iter()
-            .chain(new_record.as_ref().map(|_| record.path())),
-    );
-    if let (true, Some(path)) = (arguments.locked, changed.first()) {
+    let has_new_record = record.lacks(release.version, next.package.yaml());
+    let mut to_commit = changed([
+        (edits.lock.is_some(), edits.lock_path.as_path()),
+        (has_new_record, record.path()),
+        (notes.is_changed, notes.path.as_path()),
+        (has_new_pages, docs.path.as_path()),
+    ]);
+    if arguments.locked
+        && let Some(path) = to_commit.first()
+    {
         return Err(Stop::Differs(out_of_date(path)));
     }
 
     let runtimes = Runtimes::open(arguments.runtimes.as_deref(), repository, input.format)?;
     let mut contents = Contents::of_model(&next, release, &runtimes, &arguments.platforms())?;
     contents.add_licences(root, release)?;
-    let pages = pages::render(&next.model, root, input)?;
-    let staged = Staged::write(&out, release, &contents, output::MANIFEST, arguments)?;
+    let mut staged = Staged::write(&out, release, &contents, output::MANIFEST, arguments)?;
     staged.add_pages(&pages)?;
 
-    // The project comes first: a release without its lock could not be continued.
+    // The project comes first: a release without its lock could not be continued. The record is its last file, because
+    // a recorded version adds nothing to the changelog.
     request.preserve(request.broken_lock(&next))?;
     request.write(&next, &edits)?;
-    if let Some(text) = &new_record {
-        record.write(text)?;
+    notes.write()?;
+    if has_new_pages {
+        docs.write(&pages)?;
     }
-    let written = staged.finish()?;
+    if has_new_record {
+        record.write(release.address, release.version, next.package.yaml())?;
+    }
+    if !to_commit.is_empty() {
+        to_commit.extend(fold_generated(root, &docs, &pages, &mut warnings));
+    }
+    warnings.append(&mut contents.warnings);
     let announcement = Announcement {
         release,
-        written: &written,
-        warnings: &contents.warnings,
-        to_commit: &changed,
+        status: &status,
+        previous,
+        changes: &changes,
+        written: &staged.finish()?,
+        warnings: &warnings,
+        to_commit: &to_commit,
     };
     announcement.print(input.format);
     Ok(())
 }
 
-/// Changes nothing in the project: the crate's model is its lock, and its tags record the releases.
+/// The crate's model is its lock, and its tags record the releases. So only its changelog and its guides change.
 fn package_crate(arguments: &Arguments, folder: &Path) -> Result<(), Stop> {
     let input = &arguments.input;
     let understood = regenerate::replayed(&folder.join("model.yaml"), input, &Lock::default());
     let model = understood.ok_or(Stop::Reported)?.model;
     let address = Address::parse(&model.registry)?;
     let release = arguments.release(&address);
-    if let Some(previous) = arguments.previous(&Record::find(&[folder.to_owned()], &address))? {
-        previous.admit(release.version, &model, input)?;
-    }
+    let previous = arguments.previous(&Record::find(&[folder.to_owned()], &address))?;
+    let previous = previous.as_ref();
+    let changes = arguments.admit(previous, &model)?;
+    let status = Status::new(input, &model, folder, Inspection::open(input, folder)?)?;
+    approval::check(&status, input)?;
+
     let mut contents = Contents::of_crate(folder, &model, release, &arguments.platform)?;
     contents.add_licences(folder, release)?;
-    let own_manifest = std::fs::read_to_string(folder.join("terraform-registry-manifest.json"));
-    let manifest = own_manifest.as_deref().unwrap_or(output::MANIFEST);
-    let staged = Staged::write(
-        &arguments.out_in(folder),
-        release,
-        &contents,
-        manifest,
-        arguments,
-    )?;
+    let manifest = output::manifest_of_crate(folder)?;
+    let out = arguments.out_in(folder);
+    let staged = Staged::write(&out, release, &contents, &manifest, arguments)?;
+
+    // Only now does this run have its turn.
+    let notes = Notes::of(folder, None, release.version, previous, &changes)?;
+    notes.write()?;
+    contents.warnings.extend(notes.warning(release.version));
+    let mut to_commit = changed([(notes.is_changed, notes.path.as_path())]);
+    if model.docs {
+        let docs = folder.join(pages::FOLDER);
+        let guides = pages::without_own(notes.guides()?, &docs);
+        to_commit.extend(pages::write_guides(&guides, &docs)?);
+    }
     let announcement = Announcement {
         release,
+        status: &status,
+        previous,
+        changes: &changes,
         written: &staged.finish()?,
         warnings: &contents.warnings,
-        to_commit: &[],
+        to_commit: &to_commit,
     };
     announcement.print(input.format);
     Ok(())
+}
+
+fn changed<const N: usize>(files: [(bool, &Path); N]) -> Vec<PathBuf> {
+    let changed = files.into_iter().filter(|(is_changed, _)| *is_changed);
+    changed.map(|(_, path)| path.to_owned()).collect()
+}
+
+/// Returns `.gitattributes` if it has changed. The release does not depend on that file.
+fn fold_generated(
+    root: &Path,
+    docs: &PageFolder,
+    pages: &Pages,
+    warnings: &mut Vec<Problem>,
+) -> Option<PathBuf> {
+    let mut patterns = Vec::new();
+    if docs.has_record() {
+        patterns = pages::patterns(pages);
+    }
+    project::fold_generated(root, &patterns).unwrap_or_else(|sentence| {
+        let help = "make it a writable file in UTF-8, so that a review folds the generated files";
+        warnings.push(Problem {
+            sentence,
+            help: help.to_owned(),
+        });
+        None
+    })
 }
 
 impl Arguments {
@@ -269,11 +375,38 @@ impl Arguments {
         Vec::from_iter(PLATFORMS.into_iter().filter(is_wanted))
     }
 
-    fn previous(&self, record: &Record) -> Result<Option<Previous>, Problem> {
+    fn previous(&self, record: &Record) -> Result<Option<Released>, Problem> {
         match &self.previous {
-            Some(named) => Ok(Some(named.clone())),
-            None => record.previous(),
+            Some(named) => Released::read(named.version.clone(), &named.path).map(Some),
+            None => record.read(),
         }
+    }
+
+    /// The changes since `previous`, if the version allows them.
+    fn admit(&self, previous: Option<&Released>, model: &Provider) -> Result<Vec<Change>, Problem> {
+        match previous {
+            Some(previous) => versioning::admit(previous, &self.number, model, &self.input),
+            None => Ok(Vec::new()),
+        }
+    }
+
+    /// A project whose `docs` has other content keeps it, and `--locked` does not ask for pages that it has never had.
+    fn has_new_pages(&self, docs: &PageFolder, pages: &Pages, warnings: &mut Vec<Problem>) -> bool {
+        if self.locked && !docs.has_record() {
+            return false;
+        }
+        docs.lacks(pages).unwrap_or_else(|obstacle| {
+            warnings.push(Problem {
+                sentence: format!(
+                    "the pages are only beside the release: {}",
+                    obstacle.sentence
+                ),
+                help:
+                    "a public registry reads them from `docs`: move your files, and package again"
+                        .to_owned(),
+            });
+            false
+        })
     }
 
     fn signer(&self) -> Option<Signer<'_>> {

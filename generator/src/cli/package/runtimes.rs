@@ -3,7 +3,7 @@
 //! A folder has the files of a release: `gen-runtime-linux_amd64`, `gen-runtime-linux_amd64.NOTICES.txt`, and so on.
 //! If it has `SHA256SUMS`, as a URL must, only the files in that list count.
 
-use super::archive::sha256;
+use super::archive::{parse_checksums, sha256};
 use super::download::{self, Download};
 use super::{executable_suffix, read};
 use crate::cli::arguments::Format;
@@ -183,18 +183,6 @@ fn release_url(repository: &str) -> String {
 
 fn executable_name(platform: &str) -> String {
     format!("{NAME}-{platform}{}", executable_suffix(platform))
-}
-
-/// The output of `sha256sum`, which puts `*` before a file that it has read as binary.
-fn parse_checksums(list: &str) -> BTreeMap<String, String> {
-    let entries = list.lines().filter_map(|line| line.split_once(' '));
-    let entry = |(checksum, name): (&str, &str)| {
-        (
-            name.trim_start_matches([' ', '*']).to_owned(),
-            checksum.to_lowercase(),
-        )
-    };
-    entries.map(entry).collect()
 }
 
 fn beside_gen() -> Result<Runtime, Problem> {

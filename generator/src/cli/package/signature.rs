@@ -1,6 +1,8 @@
 //! Signs the checksums of a release, with gpg or with the author's script. Registries require a detached signature that
 //! is not ASCII-armored.
 
+use super::openpgp::{self, Content};
+use crate::cli::install::Address;
 use crate::files::Problem;
 use std::io::{self, Write as _};
 use std::path::Path;
@@ -45,6 +47,47 @@ impl Signer<'_> {
             help: format!("{help}; nothing was written"),
         })
     }
+}
+
+/// What registries make of a signature.
+pub struct Verdict {
+    pub is_signed: bool,
+    pub warning: Option<Problem>,
+}
+
+/// Fails for OpenPGP data that no registry takes. Another format may serve a mirror.
+pub fn judge(signature: &[u8], address: &Address) -> Result<Verdict, Problem> {
+    const DETACHED: &str = "sign as `gpg --no-armor --detach-sign` does";
+    let problem = |sentence: &str, help: &str| Problem {
+        sentence: sentence.to_owned(),
+        help: help.to_owned(),
+    };
+    let refuse = |sentence| {
+        Err(problem(
+            sentence,
+            &format!("{DETACHED}; nothing was written"),
+        ))
+    };
+    let content = openpgp::content(signature);
+    let warning = match content {
+        Content::Armored => {
+            return refuse("the signature is ASCII-armored, so Terraform cannot verify it");
+        }
+        Content::OtherPacket => return refuse("the signature is not a whole, detached one"),
+        Content::NotOpenPgp => Some(problem(
+            "the signature is not OpenPGP, so no registry takes it",
+            DETACHED,
+        )),
+        Content::Elliptic if address.may_be_in_terraform_registry() => Some(problem(
+            "the signing key is elliptic, and the Terraform Registry takes only RSA and DSA keys",
+            "to publish there, sign with an RSA key",
+        )),
+        Content::Elliptic | Content::RsaOrDsa => None,
+    };
+    Ok(Verdict {
+        is_signed: content != Content::NotOpenPgp,
+        warning,
+    })
 }
 
 fn gpg(key: &str, file: &Path, signature: &Path) -> io::Result<Output> {

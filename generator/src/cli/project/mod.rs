@@ -1,20 +1,20 @@
 //! Finds the files of a project for every command.
 //!
 //! `gen init` notes its inputs in the *manifest*. A command line without a document is completed from the nearest one,
-//! and one with a document takes no input from it.
+//! and one with a document takes no input from it, except in `gen diff`.
 //!
 //! | Question | Modules |
 //! | --- | --- |
 //! | Which project is meant, and what does it name? | `search`, `manifest`, `remember` |
 //! | Where are the mapping, the overrides and the records? | `files`; `outline` for a mapping's first keys; `unread` for mappings that a run leaves out |
-//! | Which files stay out of Git? | `ignored` |
+//! | Which files stay out of Git, and which does a review fold? | `git_files` |
 //! | Where are earlier generations? | `crates`, `locks` |
 //! | Which lock does a command use? | `choice`; `shared` for the copies of the crate and of an install |
 
 mod choice;
 mod crates;
 mod files;
-mod ignored;
+mod git_files;
 mod locks;
 mod manifest;
 mod outline;
@@ -29,6 +29,7 @@ pub use choice::{
 };
 pub use crates::{Crates, crate_folder, likely_name, subfolders};
 pub use files::{live_record, mapping, mapping_place, overrides, review_record, root};
+pub use git_files::fold_generated;
 pub use locks::{Locks, lock_folders, locked_model, mention_other_crate, mention_other_name};
 pub use outline::Outline;
 pub use remember::remember;
@@ -86,6 +87,24 @@ impl Project {
         for path in &self.manifest.specs {
             input.spec.push(self.input(path)?);
         }
+        if let (None, Some(folder)) = (&input.ref_root, &self.manifest.ref_root) {
+            input.ref_root = Some(self.resolve(folder));
+        }
+        self.add_overlays(input)
+    }
+
+    /// The project's `ref_root`, if it has all `documents`.
+    fn ref_root_around(&self, documents: &[PathBuf]) -> Option<PathBuf> {
+        let folder = self.resolve(self.manifest.ref_root.as_ref()?);
+        let real_folder = folder.canonicalize().ok()?;
+        let is_inside = |document: &PathBuf| {
+            let real = document.canonicalize();
+            real.is_ok_and(|path| path.starts_with(&real_folder))
+        };
+        documents.iter().all(is_inside).then_some(folder)
+    }
+
+    fn add_overlays(&self, input: &mut InputArguments) -> Result<(), Problem> {
         let mut overlays = Vec::new();
         for path in &self.manifest.overlays {
             let path = self.input(path)?;
@@ -99,9 +118,6 @@ impl Project {
         }
         overlays.append(&mut input.overlay);
         input.overlay = overlays;
-        if let (None, Some(folder)) = (&input.ref_root, &self.manifest.ref_root) {
-            input.ref_root = Some(self.resolve(folder));
-        }
         Ok(())
     }
 }
@@ -147,6 +163,57 @@ pub fn complete_for_draft(input: &mut InputArguments) -> Result<(), u8> {
         unread::warn(input, Some(&mapping_place(input)));
     }
     Ok(())
+}
+
+/// Like [`complete`] for `gen diff`, where `--spec` names a new version of the project's document. The document is
+/// on its own if it has another mapping, or if the project's provider is not named `provider`.
+pub fn complete_for_comparison(
+    input: &mut InputArguments,
+    provider: Option<&str>,
+) -> Result<(), u8> {
+    if !input.spec.is_empty() {
+        join_project(input, provider).map_err(|problem| report::problem(&problem, input.format))?;
+    }
+    complete(input)
+}
+
+fn join_project(input: &mut InputArguments, provider: Option<&str>) -> Result<(), Problem> {
+    let project = match mapping(input) {
+        Some(own) => search::of_mapping(&own),
+        // Without a manifest, the search fails among several documents, such as the old and the new one.
+        None => search::nearest_manifest()?.or_else(|| search::nearest().ok()?),
+    };
+    let Some(project) = project else {
+        return Ok(());
+    };
+    let outline = Outline::of(&project.mapping());
+    let names = outline.name().zip(provider);
+    if names.is_some_and(|(own, other)| own != other) {
+        return Ok(());
+    }
+    if project.manifest.specs.len() > input.spec.len() {
+        let warning = Problem {
+            sentence: format!(
+                "the project has {} documents, and `--spec` replaces all of them",
+                project.manifest.specs.len()
+            ),
+            help: "pass `--spec` for the unchanged ones too".to_owned(),
+        };
+        report::message("warning", &warning, input.format);
+    }
+    project.add_overlays(input)?;
+    if input.ref_root.is_none() {
+        input.ref_root = project.ref_root_around(&input.spec);
+    }
+    input.mapping = Some(project.input(&project.manifest.mapping)?);
+    input.project = Some(project);
+    Ok(())
+}
+
+/// Lets the commands that continue the project's lock take turns.
+pub fn keep_turn(input: &InputArguments) {
+    let waiting = || report::note("waiting for another `gen` in this folder", input.format);
+    super::whole_file::keep_turn(root(input), waiting);
 }
 
 /// The outline of the nearest project's mapping. `None` outside a project.
@@ -196,6 +263,10 @@ fn add_inputs_for_draft(input: &mut InputArguments) -> Result<(), Problem> {
 pub fn further_options(input: &InputArguments) -> Option<Vec<String>> {
     let project = input.project.as_ref()?;
     let manifest = &project.manifest;
+    let own_documents = manifest.specs.iter().map(|path| project.resolve(path));
+    if !own_documents.eq(input.spec.iter().cloned()) {
+        return None;
+    }
     let mut options = Vec::new();
     for (flag, used, remembered) in [
         (

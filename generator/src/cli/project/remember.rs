@@ -1,7 +1,7 @@
 //! Notes the inputs of `gen init` in the project's manifest.
 
 use super::manifest::{self, Manifest};
-use super::{Project, files, ignored, quoted, search};
+use super::{Project, files, git_files, quoted, search};
 use crate::cli::arguments::InputArguments;
 use crate::cli::{beside, report, sdk};
 use crate::files::Problem;
@@ -61,7 +61,7 @@ fn write(input: &InputArguments, mapping: &Path) -> Result<Project, String> {
     };
     let is_new = !root.join(manifest::FILE).exists();
     manifest.write(&root)?;
-    if is_new && let Err(why) = ignored::write(&root) {
+    if is_new && let Err(why) = git_files::write(&root) {
         report::note(&why, input.format);
     }
     Ok(Project::new(root, manifest))

@@ -1,13 +1,11 @@
 //! Compares the attributes of two models at any depth, and records which changes break configurations.
 
 use super::validation::Siblings;
-use super::{ChangeLog, Rule, code, request, validation};
+use super::{ChangeLog, Rule, code, renames, request, validation};
 use crate::compare::equivalence;
-use crate::diagnostic::nearest;
 use crate::evolve::{pairs, type_name};
 use crate::model::{Attribute, AttributeMap, Kind, Literal, Presence, Reset};
 use std::borrow::Cow;
-use tfsdk_conventions::suggestion::Suggestion;
 
 /// How users use the attributes that are being compared.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -45,15 +43,12 @@ pub(super) fn compare(
             .collect::<AttributeMap>()
     });
     let pairs = pairs::attributes(&old, &new);
-    for (name, gone) in &pairs.removed {
-        let alike = pairs.added.iter().filter(|(_, one)| {
-            equivalence::kinds(&one.kind, &gone.kind) && usage == Usage::Managed
-        });
-        let hint = nearest(alike.map(|(name, _)| *name), name).map(|new| {
-            let entry = log.entries.get(&log.name).unwrap_or(&log.name);
-            let line = Suggestion::attribute(entry, &format!("{at}{new}")).set("rename", *name);
-            format!("If the API renamed it, {line} keeps its name and value.")
-        });
+    let successors = renames::successors(&pairs);
+    for name in pairs.removed.keys() {
+        let hint = successors
+            .get(name)
+            .zip(log.entry())
+            .map(|(new, entry)| entry.hint(&format!("{at}{new}"), name));
         log.removed(&format!("{at}{name}"));
         if let Some(change) = log.changes.last_mut() {
             change.hint = hint.unwrap_or_default();

@@ -8,6 +8,7 @@
 //! | What has changed in its requests? | `request`, `unsent`, `safeguards`, `cascades` |
 //! | How is every other difference found and spelled? | `structure`, `keys` |
 //! | What may it cost to follow the advice? | `consequences` |
+//! | Which `rename` avoids a removal? | `renames` |
 
 mod additions;
 mod attribute;
@@ -17,6 +18,7 @@ mod cascades;
 mod consequences;
 mod credentials;
 mod keys;
+mod renames;
 mod request;
 mod resource;
 mod safeguards;
@@ -69,6 +71,9 @@ pub struct Change {
     pub advice: String,
     /// What the provider's author can do to avoid it; empty for nothing.
     pub hint: String,
+    /// The new name of a type that this change renames.
+    #[serde(skip)]
+    pub new_name: Option<String>,
 }
 
 impl Change {
@@ -90,9 +95,7 @@ pub fn diff(old: &Provider, new: &Provider) -> Vec<Change> {
         kind: "provider",
         name: new.name.clone(),
         changes: Vec::new(),
-        entries: (new.resources.keys())
-            .map(|name| (name.clone(), new.entry_of(name).to_owned()))
-            .collect(),
+        entries: renames::entries(new),
         in_secret: false,
         in_replacing: false,
         had_update: true,
@@ -179,8 +182,7 @@ struct ChangeLog {
     kind: &'static str,
     name: String,
     changes: Vec<Change>,
-    /// The names of the mapping's entries, by resource type.
-    entries: std::collections::BTreeMap<String, String>,
+    entries: renames::Entries,
     /// Whether an enclosing attribute is sensitive.
     in_secret: bool,
     /// Whether an enclosing attribute already forced replacement on any change.
@@ -205,7 +207,13 @@ impl ChangeLog {
             what: line(what),
             advice: line(advice),
             hint: String::new(),
+            new_name: None,
         });
+    }
+
+    /// The mapping's entry for the current type.
+    fn entry(&self) -> Option<&renames::Entry> {
+        self.entries.get(&(self.kind, self.name.clone()))
     }
 
     fn compatible(&mut self, attribute: &str, rule: Rule, what: &str) {
@@ -288,6 +296,9 @@ impl ChangeLog {
                     _ => "Use the new name in configurations and references.",
                 };
                 self.breaking("", Rule::Renamed, &format!("was renamed to `{to}`"), advice);
+                if let Some(change) = self.changes.last_mut() {
+                    change.new_name = Some(to.to_owned());
+                }
             }
             self.name = to.to_owned();
             self.renames.clear();

@@ -462,6 +462,12 @@ fn describe(path: &[&str], difference: &Difference) -> String {
     if path[0] == "reset" {
         return "is cleared in another way when it is removed from the configuration".to_owned();
     }
+    if let (["wire"], Value::String(property)) = (path, &difference.new)
+        && !property.is_empty()
+        && !property.starts_with(MOVED)
+    {
+        return format!("now uses the API's {}", code(property));
+    }
     let field = code(&super::keys::mapping_key(path));
     // Constants may be credentials, and whole operations or schemes may contain some.
     let is_secret = is_constant(path, difference)

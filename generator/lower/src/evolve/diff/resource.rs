@@ -58,14 +58,12 @@ pub(super) fn compare(old: &Resource, new: &Resource, log: &mut ChangeLog) {
     withdrawal(old, new, log);
     request::resource(old, new, is_relocated, log);
     state(old, new, log);
+    let entry = log.entry().map_or(&log.name, |entry| &entry.name).clone();
     let versions = Versions {
         old: &renamed,
         new,
         steps: steps(old, new).collect(),
-        entry: (
-            log.entries.get(&log.name).unwrap_or(&log.name),
-            old.schema_version,
-        ),
+        entry: (&entry, old.schema_version),
     };
     for change in log.changes[start..]
         .iter_mut()

@@ -1,13 +1,14 @@
 //! Reads and writes `NAMESPACE_NAME.released.yaml`: the version and the model of the last release.
 //!
-//! The lock cannot serve for this, because it moves on with every install. A pre-release is not recorded, so that the
-//! release after it is compared with what most users have.
+//! The lock cannot serve for this, because it moves on with every install. The model is packed into one line, so that a
+//! pull request does not show the lock's changes twice; 0.2.0 stored its plain text. A pre-release is not recorded, so
+//! that the release after it is compared with what most users have.
 
-use super::previous::Previous;
-use super::unreadable;
+use super::{Released, read_text};
 use crate::cli::install::Address;
 use crate::cli::whole_file;
 use crate::files::Problem;
+use crate::replay;
 use semver::Version;
 use std::path::{Path, PathBuf};
 
@@ -26,37 +27,38 @@ impl Record {
     }
 
     /// `None` before the first release.
-    pub fn previous(&self) -> Result<Option<Previous>, Problem> {
+    pub fn read(&self) -> Result<Option<Released>, Problem> {
         if !self.0.exists() {
             return Ok(None);
         }
-        let stored = self.read().map_err(|error| unreadable(&self.0, &error))?;
+        let stored = read_text(&self.0)?;
         let version = intact_version(&stored).ok_or_else(|| Problem {
             sentence: format!("`{}` was edited, formatted or merged", self.0.display()),
             help: "restore it from the commit of the last release; nothing was written".to_owned(),
         })?;
-        let path = self.0.clone();
-        Ok(Some(Previous { version, path }))
+        Released::parse(version, &self.0, stored).map(Some)
     }
 
-    /// The text to write for a release of the model `yaml`. `None` if the file stays as it is.
-    pub fn updated(&self, version: &Version, yaml: &str) -> Option<String> {
-        let text = version.pre.is_empty().then(|| text(version, yaml))?;
-        (self.read().ok().as_ref() != Some(&text)).then_some(text)
+    /// Whether a release of the model `yaml` changes the file.
+    pub fn lacks(&self, version: &Version, yaml: &str) -> bool {
+        let has_release = |stored: String| {
+            let model = super::unpacked(&self.0, stored.clone());
+            intact_version(&stored).as_ref() == Some(version)
+                && model.is_ok_and(|model| super::has_same_lines(&model, yaml))
+        };
+        version.pre.is_empty() && !read_text(&self.0).is_ok_and(has_release)
     }
 
-    pub fn write(&self, text: &str) -> Result<(), Problem> {
+    /// `--lock` recognises a model by its `registry`.
+    pub fn write(&self, address: &Address, version: &Version, yaml: &str) -> Result<(), Problem> {
+        let model = replay::pack(yaml).map_err(|error| Problem::bug(&error.to_string()))?;
+        let text = text(version, &format!("registry: {address}\n{model}"));
         let help = "run `gen package` in a writable folder of the project";
         whole_file::write(&self.0, text).map_err(whole_file::with_help(help))
     }
-
-    /// Git may have converted the line ends.
-    fn read(&self) -> std::io::Result<String> {
-        Ok(std::fs::read_to_string(&self.0)?.replace("\r\n", "\n"))
-    }
 }
 
-/// It has a checksum, because a truncated model would still be valid, and hide breaking changes.
+/// It has a checksum, because a truncated plain model would still be valid, and hide breaking changes.
 fn text(version: &Version, yaml: &str) -> String {
     let checksum = crc32fast::hash(yaml.as_bytes());
     format!("{NOTICE}# Version {version}, CRC-32 {checksum:08x}\n{yaml}")

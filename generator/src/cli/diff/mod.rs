@@ -1,26 +1,36 @@
 //! `gen diff`: reports what changes for a provider's users between two models, or between another provider and a model.
+//!
+//! This file finds the two sides, and `print` has the text and the Markdown.
+
+mod print;
+
+pub(super) use print::text;
 
 use super::arguments::{Format, InputArguments, OF_DOCUMENTS, formats};
 use super::beside::OldProvider;
 use super::hand_written::{self, Earlier};
 use super::proofs::{ProofArguments, Stale};
+use super::released::{self, Released};
 use super::review::Reviews;
-use super::{DIFFERS, DONE, USAGE, WRONG, input, project, regenerate, report};
+use super::{DIFFERS, DONE, USAGE, WRONG, input, package, project, regenerate, report};
 use crate::diagnostic::Sink;
-use crate::evolve::{self, Change, Lock, changelog};
+use crate::evolve::{self, Change, Lock};
 use crate::files::Problem;
 use crate::model::Provider;
 use crate::provider_schema::Remaining;
-use crate::source::Sources;
+use crate::source::{self, Sources};
 use crate::{draft, provider_schema, replay};
 use clap::Args;
+use print::{markdown, release_summary};
+use semver::Version;
 use std::path::{Path, PathBuf};
 
 const EXAMPLES: &str = "\
 Examples:
   gen diff
+  gen diff --spec new.yaml                 # what a new document would change
+  gen diff --released --format markdown    # since the last release, for a pull request
   gen diff released/model.yaml terraform-provider-acme
-  gen diff terraform-provider-acme --format markdown
   gen diff schema.json
   gen diff --beside ./terraform-provider-acme_v2.7.0
 
@@ -29,7 +39,7 @@ Exit codes: 0 nothing breaks, 1 the input has errors, 2 usage, 3 there are break
 #[derive(Debug, Args)]
 #[command(
     after_help = EXAMPLES,
-    mut_arg("spec", |spec| spec.help("Instead of NEW: what regenerating OLD from this OpenAPI document would give")),
+    mut_arg("spec", |spec| spec.help("Instead of NEW: what regenerating OLD from this OpenAPI document would give; in a project, with its mapping and overlays")),
     mut_arg("format", |format| format.value_parser(formats(&["text", "json", "markdown"]))),
     mut_arg("lock", |lock| lock.help("Another way to name OLD")),
     mut_arg("no_lock", |flag| flag.help("Compare OLD with what `gen provider --no-lock` would give").conflicts_with("new")),
@@ -42,6 +52,10 @@ pub struct DiffArguments {
     /// The later `model.yaml`, or the folder of its crate
     #[arg(conflicts_with_all = OF_DOCUMENTS)]
     new: Option<PathBuf>,
+
+    /// Instead of OLD: the last release of `gen package`, or this VERSION in the project's dist
+    #[arg(long, value_name = "VERSION", num_args = 0..=1, value_parser = package::version, conflicts_with_all = ["old", "new"])]
+    released: Option<Option<Version>>,
 
     #[command(flatten)]
     input: InputArguments,
@@ -58,9 +72,10 @@ pub(super) fn complete(arguments: &mut DiffArguments) -> Result<(), u8> {
     if arguments.new.is_some() {
         return Ok(());
     }
-    project::complete(&mut arguments.input)?;
+    let provider = arguments.old.as_deref().and_then(provider_name);
+    project::complete_for_comparison(&mut arguments.input, provider.as_deref())?;
     let input = &arguments.input;
-    if arguments.old.is_some() || input.beside.is_some() {
+    if arguments.old.is_some() || arguments.released.is_some() || input.beside.is_some() {
         return Ok(());
     }
     let mapping = project::mapping(input).map(|path| project::Outline::of(&path));
@@ -79,6 +94,13 @@ pub(super) fn complete(arguments: &mut DiffArguments) -> Result<(), u8> {
         arguments.old = Some(lock);
     }
     Ok(())
+}
+
+/// The name in a model file or a crate. A stream can be read only once.
+fn provider_name(old: &Path) -> Option<String> {
+    let files = [old.join("model.yaml"), old.to_owned()];
+    let file = files.iter().find(|file| file.is_file())?;
+    source::top_level_value(file, "name")
 }
 
 fn two_old_sides(old: &Path, lock: &Path, format: Format) -> u8 {
@@ -104,6 +126,7 @@ pub fn diff(arguments: &DiffArguments) -> u8 {
         mut changes,
         earlier,
         new,
+        release,
     } = match changes(arguments, &mut reviews) {
         Ok(found) => found,
         Err(code) => return code,
@@ -130,13 +153,19 @@ pub fn diff(arguments: &DiffArguments) -> u8 {
         hand_written::compare(earlier, (&new.model, &folder), &mut changes, input.format)
     });
     let reviews = reviews.count(input, &new.model, &folder);
+    let summary = release_summary(input, release.as_ref(), &changes, &new.model);
     let breaking = changes.iter().filter(|change| change.breaking).count();
     report::out(&match input.format {
         Format::Text | Format::Html => {
-            text(&changes) + &remaining.map_or_else(String::new, |all| remaining_text(&all, "  "))
+            text(&changes)
+                + &summary
+                + &remaining.map_or_else(String::new, |all| remaining_text(&all, "  "))
         }
         Format::Json => {
             let mut result = serde_json::json!({ "breaking": breaking, "changes": changes });
+            if let Some(release) = &release {
+                result["released"] = release.version.to_string().into();
+            }
             if let Some(remaining) = remaining {
                 result["remaining"] = serde_json::json!(remaining);
             }
@@ -149,7 +178,7 @@ pub fn diff(arguments: &DiffArguments) -> u8 {
             format!("{}\n", stale.add_to(result))
         }
         Format::Markdown => {
-            changelog::section(&changes)
+            markdown(&changes, release.as_ref(), &summary)
                 + &remaining.map_or_else(String::new, |all| remaining_text(&all, "- "))
         }
     });
@@ -183,6 +212,8 @@ struct Comparison {
     changes: Vec<Change>,
     earlier: Option<Earlier>,
     new: NewSide,
+    /// The old side, under `--released`.
+    release: Option<Released>,
 }
 
 impl Comparison {
@@ -194,6 +225,7 @@ impl Comparison {
             changes: moves.chain(evolve::diff(previous, &new.model)).collect(),
             earlier: Some(Earlier::of(previous, path)),
             new,
+            release: None,
         }
     }
 }
@@ -238,14 +270,41 @@ fn changes(arguments: &DiffArguments, reviews: &mut Reviews) -> Result<Compariso
                 changes,
                 earlier: Some(earlier),
                 new,
+                release: None,
             })
         }
         None => {
             let new =
                 load_new(arguments, &project::lock_without_state(input), reviews).ok_or(WRONG)?;
-            compare_with_found(input, new)
+            match &arguments.released {
+                Some(version) => compare_with_release(input, version.as_ref(), new)
+                    .map_err(|problem| report::problem(&problem, input.format)),
+                None => compare_with_found(input, new),
+            }
         }
     }
+}
+
+fn compare_with_release(
+    input: &InputArguments,
+    version: Option<&Version>,
+    new: NewSide,
+) -> Result<Comparison, Problem> {
+    let last = released::last(input, &new.model)?;
+    let release = match (last, version) {
+        (Some(last), None) => last,
+        (Some(last), Some(version)) if last.version == *version => last,
+        (_, Some(version)) => package::read_packaged(project::root(input), version)?,
+        (None, None) => {
+            return Err(Problem {
+                sentence: "the project has no record of a release".to_owned(),
+                help: "`gen package` writes one. For a crate, pass the `model.yaml` of its last tag as OLD".to_owned(),
+            });
+        }
+    };
+    let mut comparison = Comparison::of_models(&release.model, &release.path, new);
+    comparison.release = Some(release);
+    Ok(comparison)
 }
 
 /// Compares with the old provider of `--beside`, or else with the lock that the provider's inferred name leads to.
@@ -263,6 +322,7 @@ fn compare_with_found(input: &InputArguments, new: NewSide) -> Result<Comparison
         changes: old.changes(&new.model),
         earlier: None,
         new,
+        release: None,
     })
 }
 
@@ -353,23 +413,4 @@ fn read<T>(
     let content = number.and_then(|number| read(&sources, number, &mut sink));
     report::diagnostics(&sink, &sources, input);
     content
-}
-
-pub(super) fn text(changes: &[Change]) -> String {
-    let entries = evolve::entries(changes);
-    let lines = entries.iter().map(|entry| match entry.first() {
-        change if change.breaking => {
-            let hint = match change.hint.is_empty() {
-                true => String::new(),
-                false => format!("            Or avoid it in the mapping: {}\n", change.hint),
-            };
-            format!(
-                "breaking    {}\n            For users: {}\n{hint}",
-                entry.sentence(),
-                entry.advice()
-            )
-        }
-        _ => format!("compatible  {}\n", entry.sentence()),
-    });
-    lines.collect::<String>() + &regenerate::tally(changes) + "\n"
 }
