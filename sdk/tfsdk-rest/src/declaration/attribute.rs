@@ -414,6 +414,11 @@ impl Attribute {
         self.is_reset() || self.is_cleared_when_removed()
     }
 
+    /// Whether the object keeps its value when the argument is removed from the configuration.
+    pub(crate) fn keeps_last_value(&self) -> bool {
+        self.presence == Presence::OptionalComputed && !self.is_removable()
+    }
+
     /// Whether any value but the default is a diff while it is not configured.
     pub(crate) fn is_enforced(&self) -> bool {
         self.is_reset() && (self.default.is_some() || matches!(self.kind, Kind::Boolean))

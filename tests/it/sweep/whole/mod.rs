@@ -133,6 +133,15 @@ fn the_facts_of_an_earlier_mapping_mislead_no_plan() {
     }
 }
 
+/// A member with `default: server`, a removed one in a map that the server merges, and a computed one in a variant.
+#[test]
+fn a_removed_member_that_no_response_has_shown_ends_as_its_mapping_says() {
+    for seed in [38, 73, 155] {
+        let row = WIDGETS_AND_TEAMS.check(seed, Episode::Omitted, Engine::Simulated, false);
+        assert_eq!(row.line(), None);
+    }
+}
+
 /// Between them, these seeds have each kind of step that the simulated core takes for Terraform.
 const SAMPLES: [(&Subject, Episode, u64); 9] = [
     (&WIDGETS_AND_TEAMS, Episode::Ignored, 63),

@@ -18,6 +18,7 @@ use crate::value::secrets::may_be_secret;
 use crate::value::{at, is_empty, member};
 use crate::wire::request::losses::{Loss, Origin, Replacement};
 use crate::wire::request::{Content, Element, MaskFilter, Others, View, object_body};
+use std::collections::BTreeSet;
 use tfsdk::Value;
 
 /// Checks the elements that the planned update `write` of their parent changes in place.
@@ -97,10 +98,13 @@ impl List {
         let name = list.attribute.name;
         let is_own =
             history.prior.is_null() || Snapshot::of(list, &history.prior).has(list, &stored.value);
-        let unset = history
-            .unset
-            .iter()
-            .filter_map(|address| address.strip_prefix(name)?.strip_prefix('.'));
+        let in_element = |addresses: &BTreeSet<String>| -> BTreeSet<String> {
+            addresses
+                .iter()
+                .filter_map(|address| address.strip_prefix(name)?.strip_prefix('.'))
+                .map(str::to_owned)
+                .collect()
+        };
         let replacement = Replacement {
             prior: decision.content().prior,
             view: View::of(style),
@@ -109,7 +113,8 @@ impl List {
                 (_, true) => history.origin,
                 _ => Origin::Imported,
             },
-            unset: &unset.map(str::to_owned).collect(),
+            unset: &in_element(&history.unset),
+            unconfirmed: &in_element(&history.unconfirmed),
             versions: &[],
             ..history.replacement(write.with(decision), [&stored.json, &body])
         };

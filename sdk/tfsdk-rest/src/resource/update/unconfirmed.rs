@@ -19,6 +19,7 @@ use crate::resource::{RestResource, members};
 use crate::value::secrets::mask;
 use crate::value::withheld::is_unavailable;
 use crate::value::{at, declared, is_empty, places, pointer};
+use crate::wire::request::losses::may_keep_unshown_value;
 use crate::wire::request::{Content, Decision, Effect, address};
 use std::collections::{BTreeMap, BTreeSet};
 use tfsdk::{Diagnostics, Value};
@@ -45,7 +46,7 @@ pub(super) fn unconfirmed(resource: &RestResource, decision: &Decision) -> Vec<U
     let mut unchanged = BTreeMap::new();
     decision.walk(&mut |attribute, chain, step| {
         let address = address(chain);
-        if !addresses.contains(&address) {
+        if !addresses.contains(&address) || is_left_to_server(chain, config) {
             return DESCEND;
         }
         let effect = step.effect(attribute);
@@ -80,9 +81,33 @@ pub(super) fn unconfirmed(resource: &RestResource, decision: &Decision) -> Vec<U
         });
         SKIP_MEMBERS
     });
-    // The elements of a collection share an address, and a change of one sends all.
-    unchanged.retain(|address, _| !changed.contains(address));
+    // The elements of a collection share an address, and a change of one sends all. It clears only its own member, though.
+    unchanged.retain(|address, value| {
+        let is_removal_in_all = value.is_in_collection && value.can_be_sent;
+        is_removal_in_all || !changed.contains(address)
+    });
     unchanged.into_values().collect()
+}
+
+/// Whether the object is meant to keep what an earlier request has sent for the last attribute of `chain`.
+fn is_left_to_server(chain: &[&Attribute], config: &Value) -> bool {
+    let is_kept = chain
+        .last()
+        .is_some_and(|attribute| may_keep_unshown_value(attribute));
+    is_kept
+        && places::values(chain, config)
+            .into_iter()
+            .all(Value::is_null)
+}
+
+/// After an update whose requests were all accepted. A value that is left to the server stays on record, so that no later
+/// request erases it.
+pub(super) fn settle(resource: &RestResource, config: &Value) {
+    let attributes = resource.declaration.attributes;
+    let mut record = resource.private.get();
+    record
+        .unconfirmed
+        .retain(|address| is_left_to_server(&places::chain(attributes, address), config));
 }
 
 /// Whether an update would clear an unconfigured value that the object may still have.
@@ -96,11 +121,8 @@ pub(crate) fn has_pending_removal(resource: &RestResource, decision: &Decision) 
 /// Whether removing the argument from the configuration makes an update clear it on the server. With `clear: omit`, no
 /// request does.
 fn is_cleared_on_removal(attribute: &Attribute) -> bool {
-    // Terraform keeps the last value of an optional and computed argument, unless its removal is declared to reset it.
-    let keeps_last_value =
-        attribute.presence == Presence::OptionalComputed && !attribute.is_removable();
     attribute.is_argument()
-        && !keeps_last_value
+        && !attribute.keeps_last_value()
         && !attribute.write_only
         && attribute.clear != Clear::Omit
 }

@@ -12,7 +12,7 @@
 //! `known` is the state so far, with the secrets from the responses to the writes. `stored` is the object as read.
 
 use super::progress::Progress;
-use super::{decide, read_back, unsent};
+use super::{decide, read_back, unconfirmed, unsent};
 use crate::convergence::Carried;
 use crate::declaration::Body;
 use crate::exchange::ledger::Entry;
@@ -48,8 +48,7 @@ pub(super) async fn verify(
 ) -> Result<(), Failure> {
     let (resource, exchange, decision) = (written.resource, written.exchange, written.decision);
     let prior_memory = resource.memory();
-    // All requests were accepted, so the values that earlier updates left unconfirmed are settled.
-    resource.private.get().unconfirmed.clear();
+    unconfirmed::settle(resource, written.content.config);
     let problems = compare_with_plan(written, progress, response).await?;
     if let Some(failure) = problems.unapplied {
         // The next apply starts from the same point, so nothing is learned from this one.

@@ -29,6 +29,7 @@ pub(crate) struct History {
     pub prior: Value,
     pub origin: Origin,
     pub unset: BTreeSet<String>,
+    pub unconfirmed: BTreeSet<String>,
 }
 
 impl History {
@@ -60,6 +61,7 @@ impl History {
             prior,
             origin,
             unset: record.left_out,
+            unconfirmed: record.unconfirmed,
         }
     }
 
@@ -80,6 +82,7 @@ impl History {
             carries: &is_in_updates,
             origin: self.origin,
             unset: &self.unset,
+            unconfirmed: &self.unconfirmed,
             versions: write.resource.declaration.binding.versions,
             collections: &[],
         }

@@ -24,7 +24,7 @@ use crate::resource::write::{self, DESCEND, SKIP_MEMBERS, Write, current, elemen
 use crate::resource::{RestResource, delete, identity, import};
 use crate::value::secrets::mask;
 use crate::value::{embedded, is_empty, pointer, untyped};
-use crate::wire::request::losses::{Origin, is_set_apart};
+use crate::wire::request::losses::{Origin, is_set_apart, may_keep_unshown_value};
 use crate::wire::request::{Content, Decision, View};
 use tfsdk::Value;
 use tfsdk::resource::{ModifyPlanRequest, ModifyPlanResponse};
@@ -181,7 +181,11 @@ fn may_lack_secret(write: Write<'_>) -> bool {
     if View::of(operation) == View::Whole && object.has(is_set_apart) {
         return true;
     }
-    let is_set_up_by_others = History::of(write).origin != Origin::Terraform;
+    let history = History::of(write);
+    if !history.unconfirmed.is_empty() && object.has(may_keep_unshown_value) {
+        return true;
+    }
+    let is_set_up_by_others = history.origin != Origin::Terraform;
     let shared = shared_collections::shared_in(resource.declaration, operation, decision);
     let mut may_lack = shared
         .iter()

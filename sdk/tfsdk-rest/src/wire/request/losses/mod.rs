@@ -14,7 +14,7 @@
 mod omitted;
 mod raw;
 
-pub(crate) use omitted::is_set_apart;
+pub(crate) use omitted::{is_set_apart, may_keep_unshown_value};
 
 use super::kept::{Key, is_another, is_replaced_variant};
 use super::{Content, Decision, View, address, is_of_another_variant};
@@ -44,6 +44,8 @@ pub(crate) struct Replacement<'a> {
     pub origin: Origin,
     /// The addresses of the secrets that the object lacked after an earlier write.
     pub unset: &'a BTreeSet<String>,
+    /// The addresses of the values that an earlier write has sent, and that no response has shown.
+    pub unconfirmed: &'a BTreeSet<String>,
     /// Each write-only attribute with its version attribute.
     pub versions: &'static [(&'static str, &'static str)],
     pub collections: &'a [Collection<'a>],
@@ -88,7 +90,7 @@ pub(crate) struct Loss {
 pub(crate) enum Cause {
     Masked,
     Unread,
-    /// It is no secret, but others may have set it, and no read returns it.
+    /// It is no secret, but others or an earlier write may have set it, and no read shows it.
     Unimported,
     Digest,
     /// It is write-only, and this version attribute does not change.

@@ -6,6 +6,7 @@
 //! | The read has a value | `"key": "****"` | Has the secret |
 //! | It has a flag | `"has_key": false` | Is as the flag says |
 //! | Another element shows its secret | `[{"key": "s3"}, {}]` | Has none |
+//! | None, but Terraform has sent a value that is now left to the server | `default: server` | May have it |
 //! | None, and Terraform has created the object | | Has none |
 //! | None, and it was imported | | May have it |
 //! | None, and it always exists | | May have it if no read returns it, or this one has null for other properties |
@@ -30,6 +31,9 @@ impl Search<'_> {
         value: Versions,
         object: Versions,
     ) {
+        if self.has_unshown_value(attribute, chain, value) {
+            return self.add(chain, &[], Cause::Unimported, value.origin);
+        }
         let is_unimported = self.may_have_unread_value(attribute, chain, value, object);
         let is_secret = may_be_secret(attribute) || attribute.is_kept_unread() || is_unimported;
         let is_real = |own: &Value| {
@@ -60,6 +64,29 @@ impl Search<'_> {
             Some(cause) => cause,
         };
         self.add(chain, &[], cause, value.origin);
+    }
+
+    /// Whether an earlier write has sent a value that is to stay, and that the state has lost because responses omit it.
+    fn has_unshown_value(
+        &self,
+        attribute: &Attribute,
+        chain: &[&Attribute],
+        value: Versions,
+    ) -> bool {
+        let is_own = matches!(value.origin, Origin::Terraform | Origin::Imported);
+        let is_unset = value.wanted.is_null() || value.wanted.is_unknown();
+        // Elements share an address, so the record may be of a sibling that still configures the value.
+        let is_unconfigured = || {
+            let configured = places::values(chain, self.write.decision.content().config);
+            configured.into_iter().all(Value::is_null)
+        };
+        is_own
+            && is_unset
+            && value.prior.is_null()
+            && value.read.is_null()
+            && may_keep_unshown_value(attribute)
+            && self.write.unconfirmed.contains(&address(chain))
+            && is_unconfigured()
     }
 
     /// Whether others may have set an argument that is no secret, and that no read shows.
@@ -214,4 +241,9 @@ pub(crate) fn is_set_apart(attribute: &Attribute) -> bool {
         && attribute.is_argument()
         && matches!(attribute.kind, Kind::String)
         && may_be_secret(attribute)
+}
+
+/// Whether its value stays after its removal, but leaves the state if responses omit it against the document.
+pub(crate) fn may_keep_unshown_value(attribute: &Attribute) -> bool {
+    attribute.keeps_last_value() && attribute.returned && !may_be_secret(attribute)
 }
