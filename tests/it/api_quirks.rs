@@ -9,6 +9,7 @@ mod changes;
 mod choices;
 mod conventions;
 mod deletions;
+mod drafts;
 mod element_deletes;
 mod endings;
 mod envelopes;

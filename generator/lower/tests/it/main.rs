@@ -1,5 +1,6 @@
 //! Tests of lowering that need no other crate to be rebuilt.
 
+mod candidates;
 mod cases;
 mod first_documents;
 mod growth;

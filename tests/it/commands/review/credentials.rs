@@ -50,6 +50,15 @@ fn a_demanded_prefix_is_a_question_whose_repair_sends_it() {
 }
 
 #[test]
+fn a_draft_has_the_demanded_prefix() {
+    let kilns = with_scheme("Send `Authorization: Kiln-Key <key>`.");
+    kilns.text("init --force");
+    let sheet = kilns.text("review");
+    assert_has(&sheet, &["\"Authorization: Kiln-Key {"]);
+    assert!(!sheet.contains("[credential."), "{sheet}");
+}
+
+#[test]
 fn other_descriptions_demand_no_prefix() {
     for description in [
         "Token of your account.",

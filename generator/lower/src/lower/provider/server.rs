@@ -128,8 +128,11 @@ impl<'a> Servers<'a> {
     }
 
     /// The variables and per-operation servers collected so far.
-    pub fn found(self) -> (BTreeMap<String, Variable>, BTreeMap<String, Server>) {
-        (self.variables.into_inner(), self.others.into_inner())
+    pub fn found(&self) -> (BTreeMap<String, Variable>, BTreeMap<String, Server>) {
+        (
+            self.variables.borrow().clone(),
+            self.others.borrow().clone(),
+        )
     }
 
     /// The name of the provider attribute with the operation's base URL, which is added if new. Empty for `endpoint`.
