@@ -21,7 +21,7 @@ jobs:
     runs-on: ubuntu-24.04
     timeout-minutes: 5
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
         with:
           persist-credentials: false
       - run: scripts/release/check-tag "$GITHUB_REF_NAME"
@@ -42,7 +42,7 @@ jobs:
     env:
       CC_aarch64_unknown_linux_musl: musl-gcc
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
         with:
           persist-credentials: false
       - name: Install the toolchain of rust-toolchain.toml
@@ -57,7 +57,7 @@ jobs:
         run: |
           gh auth setup-git
           scripts/release/packages "$GITHUB_REF_NAME" "$REPOSITORY" target/packages
-      - uses: actions/upload-artifact@v6
+      - uses: actions/upload-artifact@v7
         with:
           name: packages-${{ matrix.runner }}
           path: target/packages
@@ -83,7 +83,7 @@ jobs:
       CC_aarch64_unknown_linux_musl: musl-gcc
     steps:
       - run: git config --global core.autocrlf false && git config --global core.longpaths true
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
         with:
           persist-credentials: false
       - name: Install the toolchain of rust-toolchain.toml
@@ -93,7 +93,7 @@ jobs:
       - run: |
           runtime=$(scripts/release/runtime "$PLATFORM" target/packages)
           "$runtime" --version
-      - uses: actions/upload-artifact@v6
+      - uses: actions/upload-artifact@v7
         with:
           name: packages-${{ matrix.platform }}
           path: target/packages
@@ -104,7 +104,7 @@ jobs:
     runs-on: ubuntu-24.04
     timeout-minutes: 30
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
         with:
           persist-credentials: false
       - name: Install the toolchain of rust-toolchain.toml
@@ -122,10 +122,10 @@ jobs:
     permissions:
       contents: write
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
         with:
           persist-credentials: false
-      - uses: actions/download-artifact@v7
+      - uses: actions/download-artifact@v8
         with:
           pattern: packages-*
           path: target/packages

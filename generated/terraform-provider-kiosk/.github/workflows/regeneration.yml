@@ -30,12 +30,12 @@ jobs:
       contents: read
       pull-requests: write
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
         with:
           fetch-depth: 0
           persist-credentials: false
       - id: cache
-        uses: actions/cache/restore@v5
+        uses: actions/cache/restore@v6
         with:
           path: ~/.cargo/bin/gen
           key: gen-${{ env.GEN_SOURCE }}-${{ hashFiles('Cargo.toml') }}
@@ -48,7 +48,7 @@ jobs:
       - run: echo ~/.cargo/bin >>"$GITHUB_PATH"
       # Saved at once: a job whose report fails saves nothing at its end.
       - if: steps.cache.outputs.cache-hit != 'true'
-        uses: actions/cache/save@v5
+        uses: actions/cache/save@v6
         with:
           path: ~/.cargo/bin/gen
           key: ${{ steps.cache.outputs.cache-primary-key }}
@@ -88,7 +88,7 @@ jobs:
         cli: [terraform, tofu]
     runs-on: ubuntu-24.04
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
         with:
           persist-credentials: false
       - if: matrix.cli == 'terraform'
@@ -101,7 +101,7 @@ jobs:
           tofu_wrapper: false
       - run: rustup default 1.100.1
       - id: cache
-        uses: actions/cache/restore@v5
+        uses: actions/cache/restore@v6
         with:
           path: |
             ~/.cargo/registry
@@ -114,7 +114,7 @@ jobs:
           CLI: ${{ matrix.cli }}
         run: TERRAFORM_BINARY=$(command -v "$CLI") cargo test --locked
       - if: github.event_name == 'push' && github.ref_type == 'branch' && matrix.cli == 'terraform' && steps.cache.outputs.cache-hit != 'true'
-        uses: actions/cache/save@v5
+        uses: actions/cache/save@v6
         with:
           path: |
             ~/.cargo/registry

@@ -41,7 +41,7 @@ jobs:
       CC_aarch64_unknown_linux_musl: musl-gcc
     steps:
       - run: git config --global core.autocrlf false && git config --global core.longpaths true
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
         with:
           persist-credentials: false
       - if: runner.os == 'Linux'
@@ -49,7 +49,7 @@ jobs:
       - run: rustup default 1.100.1
       - run: bash scripts/release.sh build "$GITHUB_REF_NAME" "$PLATFORM"
       - run: bash scripts/release.sh sbom "$GITHUB_REF_NAME" "$PLATFORM"
-      - uses: actions/upload-artifact@v6
+      - uses: actions/upload-artifact@v7
         with:
           name: ${{ matrix.platform }}
           path: dist
@@ -74,13 +74,13 @@ jobs:
       PLATFORM: ${{ matrix.platform }}
     steps:
       - run: git config --global core.autocrlf false && git config --global core.longpaths true
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
         with:
           persist-credentials: false
       - uses: hashicorp/setup-terraform@v4
         with:
           terraform_wrapper: false
-      - uses: actions/download-artifact@v7
+      - uses: actions/download-artifact@v8
         with:
           name: ${{ matrix.platform }}
           path: dist
@@ -92,12 +92,12 @@ jobs:
     permissions:
       contents: write
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
         with:
           # With the earlier tags, a breaking change without a new major version is an error.
           fetch-depth: 0
           persist-credentials: false
-      - uses: actions/download-artifact@v7
+      - uses: actions/download-artifact@v8
         with:
           path: dist
           merge-multiple: true
