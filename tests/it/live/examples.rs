@@ -121,3 +121,14 @@ fn an_example_that_works_gets_no_line() {
     assert_eq!(stated_example(&shop), Json::Null);
     shop.assert_untouched();
 }
+
+#[test]
+fn a_proven_duration_is_published_whatever_its_length() {
+    let properties = "retention: {type: string}, account: {type: string}";
+    let shop = vans(properties, &[], |call: &mut Call| call.usual());
+    let overrides = "resources: {shop_van: {create: {retention: 86400s, account: '86400'}}}";
+    shop.project.overridden("van --fix", overrides, 0);
+    let example = stated_example(&shop);
+    assert_eq!(example["retention"], "86400s");
+    assert_eq!(example["account"], Json::Null);
+}

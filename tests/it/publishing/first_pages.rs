@@ -103,3 +103,25 @@ fn gen_test_accepts_the_examples() {
     let text = Project::new(DOCUMENT).text("test");
     assert_has(&text, &[" 0 only validated, 0 wrong\n", "\n4 passed"]);
 }
+
+#[test]
+fn an_example_has_literals_for_its_own_key_and_for_an_open_object() {
+    let calls = "put /plots/{plot_id} Plot=data@Data Plot=data@Data Create or replace a plot
+        get /plots/{plot_id} - Plot=data@Data
+        delete /plots/{plot_id} - -";
+    let mut document = crate::inference::conventions::document(calls);
+    document["components"]["schemas"]["Data"] = serde_json::json!({"type": "object",
+        "additionalProperties": true, "properties": {"layout": {"type": "object"}}});
+    let mapping = "provider: {name: garden}".to_owned();
+    let model = model_of(document.to_string(), Some(mapping), "garden");
+    let files = generate(&model, &sdk()).expect("files");
+    let page = files.get("docs/resources/plot.md").expect("a page");
+    assert_has(
+        page,
+        &[
+            r#"= "example-plot""#,
+            r#"environment = jsonencode("production")"#,
+        ],
+    );
+    assert!(!page.contains("variable"), "{page}");
+}
