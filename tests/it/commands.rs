@@ -34,6 +34,7 @@ mod pages;
 mod preview;
 mod project;
 mod readme;
+mod repetition;
 mod report;
 mod review;
 mod set;

@@ -10,6 +10,7 @@ mod notes;
 mod record;
 mod sheets;
 mod statements;
+mod status;
 mod types;
 
 use super::Project;
