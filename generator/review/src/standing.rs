@@ -30,6 +30,8 @@ pub struct Standing {
     pub type_name: String,
     pub kind: SheetKind,
     pub state: State,
+    /// The names of a resource's data sources, without the provider's.
+    pub data_sources: Vec<String>,
 }
 
 /// The addresses of the accepted sheets of which the document now says something else. A command that generates frees
@@ -73,7 +75,11 @@ impl Standings {
                 let rows = rows(decisions::resource(managed, &shapes, Detail::Brief));
                 Change::between(accepted, &rows, behaviour.of_resource(managed))
             });
+            let data_sources = managed.data_sources().into_iter();
             types.push(Standing {
+                data_sources: data_sources
+                    .map(|source| source.noun().to_owned())
+                    .collect(),
                 name: managed.name().to_owned(),
                 address: managed.type_name.to_owned(),
                 type_name: managed.type_name.to_owned(),
@@ -87,6 +93,7 @@ impl Standings {
                 Change::between(accepted, &rows, behaviour.of_unmanaged(unmanaged))
             });
             types.push(Standing {
+                data_sources: Vec::new(),
                 name: unmanaged.name(),
                 address: unmanaged.address(),
                 type_name: unmanaged.type_name.to_owned(),

@@ -44,13 +44,23 @@ fn a_flaw_in_what_the_mapping_ignores_is_no_warning() {
     for (mapping, is_printed) in [
         ("version: 7\n", true),
         ("version: 7\nignore: [/fans, '/fans/{id}']\n", false),
-        ("version: 7\nrules: [{match: '*:tilt', ignore: true}]\n", false),
-        ("version: 7\nrules: [{match: '*:heat', ignore: true}]\n", true),
+        (
+            "version: 7\nrules: [{match: '*:tilt', ignore: true}]\n",
+            false,
+        ),
+        (
+            "version: 7\nrules: [{match: '*:heat', ignore: true}]\n",
+            true,
+        ),
     ] {
         project.write("mapping.yaml", mapping);
         for words in ["coverage --spec openapi.yaml", "model --spec openapi.yaml"] {
             let printed = run(&project, "", words, 0).err;
-            assert_eq!(printed.contains(UNKNOWN_TYPE), is_printed, "{mapping}{printed}");
+            assert_eq!(
+                printed.contains(UNKNOWN_TYPE),
+                is_printed,
+                "{mapping}{printed}"
+            );
         }
     }
 }

@@ -8,7 +8,7 @@ use super::arguments::InputArguments;
 use super::install::Address;
 use super::project;
 use crate::diagnostic::Sink;
-use crate::evolve::{self, Change, Rule, changelog};
+use crate::evolve::{self, Change, changelog};
 use crate::files::Problem;
 use crate::model::Provider;
 use crate::replay;
@@ -95,21 +95,6 @@ pub fn unreleased(input: &InputArguments, model: &Provider, folder: &Path) -> Op
     let listed = changelog::latest_version(&text)?;
     let since = since(input, model).ok()??;
     (since.version.to_string() == listed).then_some(since.changes)
-}
-
-impl Since {
-    /// The changes of one type. The change that renames a type has its old name, and counts for the new one too.
-    #[allow(dead_code)]
-    pub fn of(&self, kind: &str, name: &str) -> Vec<&Change> {
-        let is_renamed_to_it = |change: &Change| {
-            change.rule == Rule::Renamed && change.new_name.as_deref() == Some(name)
-        };
-        self.changes
-            .iter()
-            .filter(|change| change.kind == kind)
-            .filter(|change| change.name == name || is_renamed_to_it(change))
-            .collect()
-    }
 }
 
 /// Git may have converted the line ends.

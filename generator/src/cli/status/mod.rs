@@ -11,6 +11,7 @@ mod table;
 pub use inspection::Inspection;
 
 use super::arguments::InputArguments;
+use super::released::{self, Since};
 use super::{project, report};
 use crate::evolve::Change;
 use crate::examples;
@@ -20,7 +21,7 @@ use crate::report::Analysis;
 use crate::view::{PageFinding, review_pages};
 use gen_live::{RecordedVerdict, Summary};
 use gen_review::findings::{Entry, Findings};
-use gen_review::{SheetKind, State};
+use gen_review::{SheetKind, Standing, State};
 use serde::Serialize;
 use std::collections::BTreeMap;
 use std::path::Path;
@@ -57,7 +58,7 @@ pub struct TypeStatus {
 }
 
 impl Status {
-    /// A record of the live test or an overrides file that cannot be read is a warning, and proves nothing.
+    /// If the overrides, or the record of the live test or of the release, cannot be read, that is only a warning.
     pub fn of_analysis(
         input: &InputArguments,
         analysis: &Analysis,
@@ -66,11 +67,9 @@ impl Status {
         let model = &analysis.model;
         let folder = project::crate_folder(input, model);
         let inspection = Inspection::of_analysis(input, analysis, findings)?;
-        let summaries = live::summaries(input, model, &folder).unwrap_or_else(|problem| {
-            report::message("warning", &problem, input.format);
-            BTreeMap::new()
-        });
-        Self::assemble(model, &folder, inspection, summaries)
+        let summaries = or_warn(live::summaries(input, model, &folder), input);
+        let since = or_warn(released::since(input, model), input);
+        Self::assemble(model, &folder, inspection, summaries, since)
     }
 
     /// `folder` is the model's crate.
@@ -81,7 +80,8 @@ impl Status {
         inspection: Inspection,
     ) -> Result<Self, Problem> {
         let summaries = live::summaries(input, model, folder)?;
-        Self::assemble(model, folder, inspection, summaries)
+        let since = or_warn(released::since(input, model), input);
+        Self::assemble(model, folder, inspection, summaries, since)
     }
 
     fn assemble(
@@ -89,7 +89,10 @@ impl Status {
         folder: &Path,
         inspection: Inspection,
         mut summaries: BTreeMap<String, Summary>,
+        since: Option<Since>,
     ) -> Result<Self, Problem> {
+        let last_release = since.as_ref().map(|since| since.version.to_string());
+        let mut changes = since.map(|since| since.changes).unwrap_or_default();
         let standings = inspection.standings(model);
         let (mut questions, mut questions_by_type) = inspection.into_questions();
         let mut pages = BTreeMap::<String, Vec<PageFinding>>::new();
@@ -101,11 +104,14 @@ impl Status {
         for standing in standings.types {
             let is_resource = standing.kind == SheetKind::Resource;
             let own_questions = questions_by_type.remove(&standing.type_name);
+            let own_changes = changes
+                .extract_if(.., |change| concerns(change, &standing, model))
+                .collect();
             types.push(TypeStatus {
                 live: is_resource.then(|| summaries.remove(&standing.address).unwrap_or_default()),
                 page: pages.remove(&standing.address).unwrap_or_default(),
                 questions: own_questions.unwrap_or_default(),
-                changes: Vec::new(),
+                changes: own_changes,
                 name: standing.name,
                 address: standing.address,
                 kind: standing.kind,
@@ -117,8 +123,8 @@ impl Status {
             provider: model.name.clone(),
             review: standings.provider,
             questions,
-            last_release: None,
-            changes: Vec::new(),
+            last_release,
+            changes,
             types,
         })
     }
@@ -167,6 +173,27 @@ impl TypeStatus {
             .as_ref()
             .is_some_and(|live| live.verdict != RecordedVerdict::Passed || !live.stale.is_empty())
     }
+}
+
+fn or_warn<T: Default>(result: Result<T, Problem>, input: &InputArguments) -> T {
+    result.unwrap_or_else(|problem| {
+        report::message("warning", &problem, input.format);
+        T::default()
+    })
+}
+
+/// The change that renames a type has its old name, and counts for the new one.
+fn concerns(change: &Change, standing: &Standing, model: &Provider) -> bool {
+    let name = change.new_name.as_ref().unwrap_or(&change.name);
+    let kind = match change.kind {
+        "resource" => SheetKind::Resource,
+        "data source" if standing.data_sources.contains(name) => return true,
+        "data source" => SheetKind::DataSource,
+        "action" => SheetKind::Action,
+        "ephemeral resource" => SheetKind::EphemeralResource,
+        _ => return false,
+    };
+    kind == standing.kind && name == model.without_prefix(&standing.type_name)
 }
 
 /// The faults of the resources' registry pages. `folder` is the crate, which may have handwritten examples.

@@ -8,6 +8,7 @@
 
 use super::{Status, TypeStatus};
 use crate::cli::report::count;
+use crate::evolve::{Change, Rule};
 use crate::report::one_line;
 use gen_live::{RecordedVerdict, Summary};
 use gen_review::{Risks, State, Table};
@@ -85,8 +86,15 @@ impl Status {
                 status.risks_cell(risks),
             ]);
         }
-        let lines = table.lines().into_iter().chain(other_types(&counted));
-        lines.map(|line| line + "\n").collect()
+        let mut lines = table.lines();
+        lines.extend(other_types(&counted));
+        if !self.changes.is_empty() {
+            let changes = tally(&self.changes);
+            lines.push(format!(
+                "The provider block and removed types: {changes} (gen diff)"
+            ));
+        }
+        lines.into_iter().map(|line| line + "\n").collect()
     }
 }
 
@@ -130,12 +138,27 @@ impl TypeStatus {
     }
 
     fn changes_cell(&self) -> String {
-        let breaking = self.changes.iter().filter(|change| change.breaking).count();
-        match (self.changes.len(), breaking) {
-            (0, _) => String::new(),
-            (all, 0) => count(all, "change"),
-            (all, _) => format!("{}, {breaking} breaking", count(all, "change")),
+        let is_addition =
+            |change: &Change| change.rule == Rule::Added && change.attribute.is_empty();
+        // A resource's changes include the addition of its data sources.
+        let is_own = |change: &Change| !self.is_resource() || change.kind == "resource";
+        if self
+            .changes
+            .iter()
+            .any(|change| is_addition(change) && is_own(change))
+        {
+            return "new".to_owned();
         }
+        tally(&self.changes)
+    }
+}
+
+fn tally(changes: &[Change]) -> String {
+    let breaking = changes.iter().filter(|change| change.breaking).count();
+    match (changes.len(), breaking) {
+        (0, _) => String::new(),
+        (all, 0) => count(all, "change"),
+        (all, _) => format!("{}, {breaking} breaking", count(all, "change")),
     }
 }
 

@@ -90,9 +90,18 @@ fn a_recorded_failure_is_waived_only_with_a_reason() {
     for (overrides, expected) in [
         ("{}", failed),
         ("resources: {acme_depot: {skip: ' '}}", failed),
-        ("resources: {acme_depot: {not_applicable: {drift: cached}}}", failed),
-        ("resources: {acme_depot: {not_applicable: {update: frozen}}}", waived),
-        ("resources: {acme_depot: {skip: it needs a licence}}", waived),
+        (
+            "resources: {acme_depot: {not_applicable: {drift: cached}}}",
+            failed,
+        ),
+        (
+            "resources: {acme_depot: {not_applicable: {update: frozen}}}",
+            waived,
+        ),
+        (
+            "resources: {acme_depot: {skip: it needs a licence}}",
+            waived,
+        ),
     ] {
         assert_eq!(live(overrides), expected, "{overrides}");
     }
@@ -115,7 +124,11 @@ fn a_sheet_has_its_arguments_in_columns() {
         lit: {type: boolean}
         note: {type: string, minLength: 1, maxLength: 256}
 ";
-    let project = Project::new(&edited(OVENS, "        heat: {type: integer}\n", properties));
+    let project = Project::new(&edited(
+        OVENS,
+        "        heat: {type: integer}\n",
+        properties,
+    ));
     let sheet = project.text("review oven");
     for row in [
         &["ARGUMENT", "TYPE", "IF REMOVED", "NOTES"][..],
@@ -126,10 +139,39 @@ fn a_sheet_has_its_arguments_in_columns() {
         assert_eq!(cells(&sheet, row[0]), row, "{sheet}");
     }
     assert_has(&sheet, &["1 to 256 characters"]);
-    assert!(!sheet.contains("must") && !sheet.contains("unsetting"), "{sheet}");
+    assert!(
+        !sheet.contains("must") && !sheet.contains("unsetting"),
+        "{sheet}"
+    );
 
     let json = project.json("review oven").to_string();
     for text in [json, project.text("review oven --full")] {
         assert_has(&text, &["must be at most 300", "clears or resets"]);
     }
+}
+
+#[test]
+fn the_table_has_the_changes_since_the_last_release() {
+    let project = depots();
+    let mapping = |resources: &str| {
+        let text = format!("version: 7\nprovider: {{registry: acme/acme}}\n{resources}\n");
+        project.write("mapping.yaml", &text);
+    };
+    mapping("ignore: [van]");
+    let system = std::env::consts::OS.replace("macos", "darwin");
+    let processor = std::env::consts::ARCH
+        .replace("x86_64", "amd64")
+        .replace("aarch64", "arm64");
+    project.text(&format!(
+        "package --version 1.2.0 --platform {system}_{processor} --uncompressed"
+    ));
+
+    mapping("resources: {depot: {attributes: {gate: {required: true}}}}");
+    let text = project.text("review");
+    assert!(cells(&text, "RESOURCE").contains(&"SINCE 1.2.0"), "{text}");
+    assert!(cells(&text, "van").contains(&"new"), "{text}");
+    assert!(
+        cells(&text, "depot").contains(&"1 change, 1 breaking"),
+        "{text}"
+    );
 }
