@@ -201,7 +201,8 @@ part_styles() {
 
 part_fixes() {
   needs programs optimised_build
-  check "--fix on invented APIs" scripts/check/fixed-styles 4-20 24 28 32
+  check "--fix on invented APIs" scripts/check/fixed-styles 4-20 24 28 32 \
+    unseen=null_size,update=patch,defaults=undocumented unseen=unread_note,update=patch,null=rejected unseen=load_of_children
 }
 
 part_further_fixes() {

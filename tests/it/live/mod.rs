@@ -24,6 +24,7 @@ mod order;
 mod own_code;
 mod passes;
 mod proof;
+mod proven_lines;
 mod real;
 mod record;
 mod references;
