@@ -64,7 +64,10 @@ fn a_flag_with_three_states_keeps_its_null() {
 #[test]
 fn an_argument_that_no_read_shows_gets_no_default() {
     let shop = vans("remark: {type: string, writeOnly: true}", &[], |call| {
-        let remark = call.body.as_object_mut().and_then(|body| body.remove("remark"));
+        let remark = call
+            .body
+            .as_object_mut()
+            .and_then(|body| body.remove("remark"));
         if remark == Some(Json::Null) {
             return (400, json!({"remark": ["may not be null"]}));
         }
