@@ -336,3 +336,59 @@ fn only_the_request_has_variants() {
         "passed"
     );
 }
+
+#[test]
+fn a_second_read_with_a_status_is_no_task() {
+    let status = json!({"type": "string", "enum": ["IN_PROGRESS", "COMPLETE"], "readOnly": true});
+    let created =
+        json!({"properties": {"id": of("string"), "name": of("string"), "move_status": status}});
+    let request = json!({"required": ["name"], "properties": {"name": of("string")}});
+    let mut whole = created.clone();
+    whole["properties"]["rows"] = of("integer");
+    let mut document = garden(&request, ("patch", &request), &whole);
+    document["paths"][ITEM]
+        .as_object_mut()
+        .unwrap()
+        .remove("patch");
+    document["paths"]["/beds"]["post"] = write(&request, &created);
+    document["paths"]["/beds/by-uuid/{uuid}"] = json!({"get": read(&created)});
+    assert_eq!(project(&document).json("test")["passed"], 1);
+}
+
+#[test]
+fn an_update_selects_its_element_by_a_key_below_a_parent_with_the_same_kind_of_id() {
+    let values = json!({"key": of("string"), "value": of("string")});
+    let request = json!({"required": ["key", "value"], "properties": values});
+    let mut knob = request.clone();
+    knob["properties"]["uuid"] = of("string");
+    let mut document = garden(&request, ("patch", &request), &knob);
+    document["paths"] = json!({
+        "/programs/{uuid}/knobs": {
+            "get": read(&list(&knob)),
+            "post": write(&request, &json!({"properties": {"uuid": of("string")}})),
+            "patch": write(&request, &knob),
+        },
+        "/programs/{uuid}/knobs/{knob_uuid}": {"delete": delete()},
+    });
+    let report = project(&document).json("test");
+    assert_eq!(report["passed"], 1, "{report}");
+}
+
+#[test]
+fn a_stop_that_a_question_predicts_is_a_skip() {
+    let secret = json!({"type": "string", "format": "password"});
+    let shown = json!({"type": "object", "properties": {"bio": of("string")}});
+    let mut request = shown.clone();
+    request["properties"]["password"] = secret;
+    let mut document = uniform("put", &shown);
+    document["paths"] = json!({"/profile": {"get": read(&shown), "put": write(&request, &shown)}});
+    let project = project(&document);
+    project.write("mapping.yaml", "version: 7\nresources: {profile: /profile}");
+    let report = project.json("test");
+    let skipped = report["resources"]["garden_profile"]["skipped"].to_string();
+    assert!(
+        skipped.contains("the question `secret.omitted/password`"),
+        "{report}"
+    );
+    assert_eq!(report["causes"], json!({}), "{report}");
+}

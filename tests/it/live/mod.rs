@@ -14,6 +14,7 @@ mod hooks;
 mod html_report;
 mod in_use;
 mod kept_lines;
+mod keywords;
 mod leftovers;
 mod locked;
 mod long_lists;
@@ -49,6 +50,7 @@ mod updates;
 mod upserts;
 mod values;
 mod variants;
+mod verdicts;
 mod wrapped_rows;
 
 use serde_json::Value as Json;

@@ -262,12 +262,10 @@ fn a_fault_without_a_remedy_is_one_entry_with_its_evidence() {
     });
     let text = printed(&shop.project.output("shelf --yes", 1));
     for part in [
-        "  description  ok      ok      ok      ok     FAIL\n",
+        "shop_shelf  remove    failed\n",
         "remove: not-removed: `description` was removed",
-        "config:   {\"name\":",
         "request:  PATCH /shelves/",
-        "sent:     null",
-        "stored:   \"second description ",
+        "description  null  \"second description ",
         "tried:    resources: {shelf: {attributes: {description: {clear: send_empty}}}}",
     ] {
         assert!(text.contains(part), "{part}: {text}");

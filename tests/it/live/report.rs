@@ -145,7 +145,7 @@ fn a_long_body_shows_the_properties_that_the_failure_is_about() {
         }
         (status, body)
     });
-    let text = printed(&shop.project.output("van --yes", 1));
+    let text = printed(&shop.project.output("van --yes --verbose", 1));
     let response = text.lines().find(|line| line.contains("response:"));
     let response = response.unwrap_or_else(|| panic!("{text}"));
     assert!(response.contains(r#""name":"another""#), "{text}");

@@ -34,7 +34,7 @@ fn keyed_by(keys: &'static [&str]) -> impl FnMut(&mut Call) -> Response {
 }
 
 /// Makes `required` the required properties beside the name, and `theirs` the only shelves.
-fn fill(shop: &Shop, required: &[&str], theirs: Json) {
+pub(super) fn fill(shop: &Shop, required: &[&str], theirs: Json) {
     shop.project.edit_document(|document| {
         document["components"]["schemas"]["Shelf"]["required"] =
             json!([&["name"], required].concat())
@@ -48,7 +48,7 @@ fn fill(shop: &Shop, required: &[&str], theirs: Json) {
 }
 
 /// A create that has the `keys` of another object goes to that object. An update checks no key.
-fn created_by(keys: &'static [&str]) -> impl FnMut(&mut Call) -> Response {
+pub(super) fn created_by(keys: &'static [&str]) -> impl FnMut(&mut Call) -> Response {
     let mut create = keyed_by(keys);
     move |call| match call.method {
         "POST" => create(call),
@@ -63,7 +63,7 @@ fn describe_as_upsert(shop: &Shop, path: &str) {
 }
 
 #[track_caller]
-fn harmless_run(shop: &Shop, words: &str, code: i32) -> Json {
+pub(super) fn harmless_run(shop: &Shop, words: &str, code: i32) -> Json {
     let before = shop.objects();
     let report = shop.project.json(words, code);
     assert_eq!(shop.objects(), before, "{report}");

@@ -178,9 +178,7 @@ fn a_time_a_short_pattern_and_a_numbered_value_are_tested() {
     let properties = "built: {type: string, format: date-time, nullable: true}, \
     paint: {type: string, pattern: '^[0-9a-f]{6}$', nullable: true}, range: {type: string}";
     let shop = vans(properties, &["range"], |call| call.usual());
-    // With some markers, the test takes `paint` for a value that another van may have.
-    let rules = "rules: [{match: 'van:range', values: ['{unique_number}']}, \
-    {match: 'van:paint', shared: true}]";
+    let rules = "rules: [{match: 'van:range', values: ['{unique_number}']}]";
     let report = shop.project.overridden("van", rules, 0);
     assert_eq!(report["passed"], 1, "{report}");
     let all = sent(&shop, "range");
@@ -233,10 +231,12 @@ fn types_that_fail_alike_show_their_evidence_once() {
             _ => call.usual(),
         }
     });
-    let text = printed(&shop.project.output("van shelf -y", 1));
+    let output = shop.project.output("van shelf -y", 1);
+    let [text, progress] = [&output.stdout, &output.stderr].map(|all| String::from_utf8_lossy(all));
     for part in [" is unknown", "request:", "see shop_shelf"] {
         assert_eq!(text.matches(part).count(), 1, "{part}: {text}");
     }
+    assert_eq!(progress.matches("FAIL ").count(), 1, "{progress}");
 }
 
 #[test]

@@ -310,7 +310,11 @@ impl Server {
             sleep(LONGEST_POLL).await;
             found = self.look_up(index).await;
         }
-        if matches!(found, Lookup::Found(_)) || object.ids.is_empty() {
+        let history = &object.history;
+        let is_deleted_as_named =
+            object.was_checked && history.deletion.is_some() && history.renames.is_empty();
+        let has_one_id = is_deleted_as_named && object.ids.len() == 1;
+        if matches!(found, Lookup::Found(_)) || object.ids.is_empty() || has_one_id {
             return found;
         }
         for id in object.other_ids() {

@@ -316,7 +316,9 @@ impl Object {
     pub(super) fn has_lasting_id(&self, id: &Parameters) -> bool {
         let is_unique = |key: &str| {
             id.get(key).is_some_and(|value| {
-                self.history.traits.is_unique_id(value) || *value == marks::uuid(&self.marker, key)
+                value.contains(&self.marker)
+                    || self.history.traits.is_unique_id(value)
+                    || *value == marks::uuid(&self.marker, key)
             })
         };
         self.stage == Stage::Created

@@ -4,7 +4,7 @@
 //!
 //! - The worker has sent no write since, to any object. The first read after a write always reaches the server.
 //! - It is no poll. So a response serves each Terraform command once, and a wait only after the same has once been in vain.
-//!   A 404 after a delete serves until the provider pauses.
+//!   A 404 after a delete, and the read before a write, serve until the provider pauses.
 //! - The server is *steady*: after each value that the latest write had, two reads have once returned the same, in
 //!   this type or in three others. If
 //!   two ever differ, as with a lag or a background job, the worker sends all its reads.
@@ -80,6 +80,8 @@ struct Read {
     response: HttpResponse,
     /// Whether the current command may still take it.
     is_offered: bool,
+    /// Whether it may do so again, as for an ETag and then for the values. That holds until its first write or pause.
+    stays_offered: bool,
 }
 
 impl Repeats {
@@ -90,7 +92,11 @@ impl Repeats {
 
         let sent = super::form::fields(&write.body);
         let values = tree::leaves(&sent).into_iter();
-        let values = values.map(|(keys, value)| (tree::pointer(&keys), body::is_empty(value)));
+        let values = values.map(|(mut keys, value)| {
+            // A further element of a list is no new kind of value.
+            keys.retain(|key| key.parse::<usize>().is_err());
+            (tree::pointer(&keys), body::is_empty(value))
+        });
         self.written = values
             .chain([(String::new(), true)])
             .map(|(pointer, is_empty)| {
@@ -134,6 +140,7 @@ impl Repeats {
             request: request.clone(),
             response: response.clone(),
             is_offered,
+            stays_offered: false,
         });
     }
 
@@ -150,6 +157,7 @@ impl Repeats {
         let is_in_vain = !self.written.is_empty() && self.written.is_subset(&self.unchanged);
         for read in &mut self.reads {
             read.is_offered = is_in_vain && read.response.status == 200;
+            read.stays_offered = false;
         }
     }
 
@@ -163,7 +171,8 @@ impl Repeats {
                 && has_headers(request, &read.request)
         })?;
         let is_offered = read.is_offered && matches!(read.response.status, 200 | 404);
-        read.is_offered &= read.response.status == 404 && self.has_deleted && !self.polls;
+        let is_deleted = read.response.status == 404 && self.has_deleted && !self.polls;
+        read.is_offered &= is_deleted || read.stays_offered;
         is_offered.then(|| read.response.clone())
     }
 }
@@ -184,7 +193,7 @@ impl Server {
     pub fn offer_reads(&self) {
         self.worker().repeats.repetitions = 0;
         for read in &mut self.worker().repeats.reads {
-            read.is_offered = true;
+            (read.is_offered, read.stays_offered) = (true, false);
         }
     }
 
@@ -203,6 +212,9 @@ impl Server {
         }
         if let Some(latest) = worker.repeats.reads.last_mut() {
             latest.is_offered |= has_fresh_proof;
+        }
+        for read in &mut worker.repeats.reads {
+            read.stays_offered = read.is_offered;
         }
     }
 

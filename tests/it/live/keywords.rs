@@ -1,0 +1,74 @@
+//! The guard against overwriting finds a keyword at any depth, and fails a type only if no other value can show that it
+//! is no key.
+
+use super::shop::Shop;
+use super::updates::shop;
+use super::upserts::{created_by, fill, harmless_run};
+use super::{printed, sound};
+use serde_json::json;
+
+const ROLE: &str = "role: {type: string, enum: [parent, child], nullable: true}";
+const GIVEN_ROLE: &str = "resources: {shop_shelf: {create: {role: parent}}}";
+
+#[test]
+fn no_create_has_a_taken_keyword_inside_an_object() {
+    let target = "target: {type: object, required: [type], properties: {type: {type: string, enum: [mail, sms, chat]}}}";
+    let shop = shop(target, false, created_by(&["target"]));
+    fill(&shop, &["target"], json!([{"target": {"type": "mail"}}]));
+    assert_eq!(sound(&harmless_run(&shop, "shelf", 0)), 1);
+}
+
+#[test]
+fn another_member_shows_that_a_given_one_is_no_key() {
+    let shop = shop(ROLE, false, |call| call.usual());
+    fill(&shop, &[], json!([{"role": "parent"}, {}]));
+    shop.project.write("overrides.yaml", GIVEN_ROLE);
+    let report = harmless_run(&shop, "box --overrides overrides.yaml", 0);
+    assert_eq!(sound(&report), 1, "{report}");
+    let mut creates = shop.api.take();
+    creates.retain(|(line, _)| line == "POST /shelves");
+    let roles: Vec<_> = creates
+        .iter()
+        .map(|(_, body)| body["role"].as_str())
+        .collect();
+    assert_eq!(roles[..3], [Some("child"), Some("child"), Some("parent")]);
+}
+
+fn keyed_by_role() -> Shop {
+    let shop = shop(ROLE, false, created_by(&["role"]));
+    fill(&shop, &[], json!([{"role": "parent"}, {}]));
+    shop.project.write("overrides.yaml", GIVEN_ROLE);
+    shop
+}
+
+#[test]
+fn a_withheld_create_asks_once_for_its_own_argument() {
+    for type_name in ["shelf", "box"] {
+        let shop = keyed_by_role();
+        let before = shop.objects();
+        let words = format!("{type_name} -y --overrides overrides.yaml");
+        let text = printed(&shop.project.output(&words, 1));
+        assert_eq!(shop.objects(), before, "{text}");
+        let rule = r#"{match: "shelf:role", shared: true}"#;
+        assert_eq!(text.matches(rule).count(), 1, "{text}");
+        assert!(!text.contains("name: VALUE"), "{text}");
+    }
+}
+
+#[test]
+fn the_dry_run_names_a_keyword_without_a_second_value() {
+    let shop = keyed_by_role();
+    let preview = |overrides: &str| {
+        shop.project.write("overrides.yaml", overrides);
+        printed(
+            &shop
+                .project
+                .output("--dry-run --overrides overrides.yaml", 0),
+        )
+    };
+    let rule = r#"{match: "shelf:role", shared: true}"#;
+    let text = preview(GIVEN_ROLE);
+    assert_eq!(text.matches(rule).count(), 1, "{text}");
+    let text = preview(&format!("{GIVEN_ROLE}\nrules: [{rule}]"));
+    assert!(!text.contains("shared: true"), "{text}");
+}
