@@ -120,7 +120,6 @@ fn only_an_object_that_nothing_writes_lacks_a_line() {
     let line = |name: &str| confirming_line(name, &candidates[name]).map(|line| line.line());
     for (name, part) in [
         ("static_site", "/sites/static"),
-        ("variable", "wrap: "),
         ("logo", "skip: [read]"),
         ("device", "on_destroy: forget"),
         ("plot", "id: /plotId"),

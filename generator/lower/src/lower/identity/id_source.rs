@@ -96,7 +96,7 @@ pub fn decide(
     if resource.find.is_some() {
         let is_inferred = !decided::in_entry(subject.user_entry(), &[EntryKey::Find]);
         let may_be_unset = is_inferred || decided::in_entry(entry, &[EntryKey::OnConflict]);
-        if is_lost && may_be_unset {
+        if (is_lost || parent.is_some()) && may_be_unset && !context.is_pairing {
             require_criteria(resource);
         }
         return;

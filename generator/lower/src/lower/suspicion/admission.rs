@@ -33,18 +33,19 @@ fn is_credential_file(name: &str) -> bool {
 }
 
 fn is_code(place: Place<'_>) -> bool {
-    let name = without_encoding(place.name);
-    let (prefix, last) = match name.rsplit_once('_') {
+    let (prefix, last) = match place.name.rsplit_once('_') {
         Some(parts) => parts,
-        None if place.is_generated => (place.owner, name),
+        None if place.is_generated => (place.owner, place.name),
         None => return false,
     };
+    let kind = prefix.rsplit('_').next().unwrap_or_default();
+    // A configured URL is the page to which a link leads, without any code.
+    let has_code = place.is_generated || kind == "otpauth";
     let kinds = match last {
         "code" | "codes" => ADMITTING_CODES,
-        "link" | "uri" | "url" => ADMITTING_URLS,
+        "link" | "uri" | "url" if has_code => ADMITTING_URLS,
         _ => return false,
     };
-    let kind = prefix.rsplit('_').next().unwrap_or_default();
     is_listed(&singular(kind), kinds)
 }
 

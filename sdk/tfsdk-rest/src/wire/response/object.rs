@@ -16,8 +16,8 @@
 //! a condition and no data.
 
 use super::{Response, has_condition, is_deleted, is_notice, parse_quietly, reports_error};
-use crate::declaration::{Attribute, Presence, SoftDelete};
-use crate::value::{Misfit, Weight, decode, member, pointer, projection, variant};
+use crate::declaration::{Attribute, Presence, Sent, SoftDelete};
+use crate::value::{Misfit, Weight, decode, member, pointer, projection, put, variant};
 use std::time::Duration;
 use tfsdk::value::json::Json;
 use tfsdk::{AttributePath, Value};
@@ -37,7 +37,10 @@ pub(crate) struct Decoded {
 pub(crate) fn decode(attributes: &'static [Attribute], json: &Json, base: &str) -> Decoded {
     let mut misfits = Vec::new();
     let root = AttributePath::root();
-    let value = decode::object(attributes, json, &root, base, &mut misfits);
+    let mut value = decode::object(attributes, json, &root, base, &mut misfits);
+    for namesake in namesakes(attributes) {
+        put(&mut value, namesake.name, Value::Null);
+    }
     // If the object is a `oneOf`, a response that matches none of its variants is a misfit too, which this adds.
     if attributes.iter().any(Attribute::is_form) {
         decode::knows_variant(attributes, json, &root, base, &mut misfits);
@@ -63,6 +66,18 @@ pub(crate) fn decode(attributes: &'static [Attribute], json: &Json, base: &str) 
         lacks,
         asked_pause: None,
     }
+}
+
+/// The parameters that are named like another attribute's property, as a parent's `{uuid}` is like the object's own.
+fn namesakes(attributes: &[Attribute]) -> impl Iterator<Item = &Attribute> {
+    let is_parameter = |attribute: &&Attribute| {
+        attribute.is_argument() && !attribute.returned && attribute.sent == Sent::Never
+    };
+    attributes.iter().filter(is_parameter).filter(|parameter| {
+        let place = pointer::of_attribute(parameter);
+        let mut returned = attributes.iter().filter(|other| other.returned);
+        returned.any(|other| pointer::of_attribute(other) == place)
+    })
 }
 
 /// Whether a lookup or a list must skip the object, because it is soft-deleted or of another variant.

@@ -12,7 +12,7 @@ use crate::infer::evidence::fields::{self, Object};
 use crate::infer::{self, Proposal, bulk, safety, wording};
 use crate::lexicon::first_sentence;
 use crate::naming::{Verb, verbs};
-use crate::openapi::{Api, Method};
+use crate::openapi::{self, Api, Method, Shape};
 use crate::source::Position;
 use std::collections::HashMap;
 
@@ -75,9 +75,19 @@ impl<'a> Creates<'a> {
         });
 
         let mut below = self.operations.below(delete);
-        below.retain(|create| is_described(create) || self.returns_object(create, object, key));
+        // Many operations answer 201 and create nothing. That suffices only if no response shows the object.
+        let is_unseen = object.read.or(object.list).is_none();
+        below.retain(|create| {
+            let is_unrefuted = is_described(create) && (is_unseen || is_worded(create));
+            is_unrefuted || self.returns_object(create, object, key)
+        });
         creates.extend(below);
         creates.extend(self.elsewhere(delete, object));
+        // A list of one would replace all others, or could not be told from them.
+        creates.retain(|create| {
+            let adds_items = key.is_some() && create.documented.method == Method::Post;
+            adds_items || !takes_list(self.api, create.documented)
+        });
         self.usable(creates)
     }
 
@@ -177,13 +187,22 @@ impl<'a> Creates<'a> {
 
 fn is_described(operation: &Operation<'_>) -> bool {
     let documented = operation.documented;
-    let says_so = wording::creates(documented)
-        || wording::mentions(first_sentence(&documented.description), verbs::CREATING);
+    let says_so = wording::creates(documented) || is_worded(operation);
     documented.method == Method::Post && operation.meaning.verb.may_create() && says_so
 }
 
+fn is_worded(operation: &Operation<'_>) -> bool {
+    let documented = operation.documented;
+    let creates = |text: &str| wording::mentions(text, verbs::CREATING);
+    creates(&wording::title(documented)) || creates(first_sentence(&documented.description))
+}
+
+pub fn takes_list(api: &Api, create: &openapi::Operation) -> bool {
+    fields::request(create).is_some_and(|body| matches!(api.schema(body).shape, Shape::Array(_)))
+}
+
 /// The schema of a response that has properties.
-fn response(api: &Api, operation: &Operation<'_>) -> Option<Position> {
+pub fn response(api: &Api, operation: &Operation<'_>) -> Option<Position> {
     let schema = api.schema(operation.documented.success()?);
     (!schema.properties().is_empty()).then(|| schema.position.clone())
 }

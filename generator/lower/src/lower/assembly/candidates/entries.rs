@@ -6,12 +6,13 @@
 //! | Its id comes from | The response or the configuration; a search of the list; a response that the document omits |
 //! | It is updated | By the family's update; by replacement |
 
+use super::creates::takes_list;
 use super::families::Family;
 use crate::infer::evidence::fields::{self, Object};
 use crate::infer::{self, Proposal};
 use crate::lexicon::writes;
 use crate::naming;
-use crate::openapi::{Api, Method, Operation, Shape};
+use crate::openapi::{Api, Method, Operation};
 use tfsdk_conventions::id;
 use tfsdk_conventions::placeholder::{OTHERS, SPREAD};
 use tfsdk_conventions::suggestion::Value;
@@ -23,6 +24,8 @@ pub struct Entry {
     pub cause: String,
     /// Whether it relies on an id in a response that the document does not describe.
     pub assumes_id: bool,
+    /// Whether the cause is only that inference has not paired the operations.
+    pub is_plain: bool,
 }
 
 impl Entry {
@@ -31,6 +34,7 @@ impl Entry {
             keys: Vec::new(),
             cause,
             assumes_id: false,
+            is_plain: false,
         }
     }
 
@@ -81,6 +85,7 @@ impl Draft<'_> {
     /// Those without a read. `failure` says why none of the others works.
     pub fn without_read(&self, failure: Option<&str>) -> Vec<Entry> {
         let mut entry = self.plain(("skip", Value::list(["read"])));
+        entry.is_plain = false;
         entry.cause = match failure {
             Some(failure) => format!("{failure}; its entry reads nothing"),
             None => format!(
@@ -97,8 +102,7 @@ impl Draft<'_> {
 
     fn plain(&self, (read_key, read): (&str, Value)) -> Entry {
         let call = self.create.call();
-        let body = fields::request(self.create).map(|body| self.api.schema(body));
-        let mut entry = if body.is_some_and(|body| matches!(body.shape, Shape::Array(_))) {
+        let mut entry = if takes_list(self.api, self.create) {
             let cause = format!("`{call}` takes a list, and its entry sends a list of one");
             Entry::new(cause).with(
                 "create",
@@ -108,7 +112,11 @@ impl Draft<'_> {
             let item = infer::path(self.api, &self.family.object);
             let cause =
                 format!("the document does not show that `{call}` creates the objects at `{item}`");
-            Entry::new(cause).with("create", call)
+            let entry = Entry {
+                is_plain: true,
+                ..Entry::new(cause)
+            };
+            entry.with("create", call)
         };
         entry = entry.with(read_key, read);
         for (key, operation) in [
@@ -156,6 +164,7 @@ impl Draft<'_> {
         let condition = Value::object([(property, attribute.as_str().into())]);
         let find = Value::object([("list", list.call().into()), ("where", condition)]);
         let mut entry = plain.clone().with("find", find);
+        entry.is_plain = false;
         if !input.is_required {
             let required = Value::object([("required", true.into())]);
             entry = entry.with(
@@ -181,7 +190,7 @@ impl Draft<'_> {
             return Vec::new();
         }
         let mut entry = plain.clone();
-        entry.assumes_id = true;
+        (entry.assumes_id, entry.is_plain) = (true, false);
         entry.cause = format!(
             "the response of `{}` has no schema with properties; its entry assumes that it has the `{key}`",
             self.create.call()
@@ -190,6 +199,12 @@ impl Draft<'_> {
         let item = self.operation(object.delete.or(object.read));
         if item.is_some_and(|item| !infer::parameters(&item.path).contains(key)) {
             return self.with_keys_in_inputs(entry, key);
+        }
+        // Only a read of the object shows whether the assumed id is right.
+        let reads_by_id =
+            |(own, value): &(String, Value)| own == "read" && matches!(value, Value::String(_));
+        if !entry.keys.iter().any(reads_by_id) {
+            return Vec::new();
         }
         // Without any documented body, the provider tries the `Location` header and the values of the response.
         if self.create.success().is_some() {

@@ -1,7 +1,7 @@
 //! Groups the operations around each unused delete into a *family*: all that act on one kind of object. A resource
 //! has a family too, if an unused operation also creates its objects.
 
-use super::creates::Creates;
+use super::creates::{self, Creates};
 use crate::infer::evidence::fields::{self, Object};
 use crate::infer::evidence::meaning::Meaning;
 use crate::infer::{self, Form, Proposal};
@@ -23,6 +23,8 @@ pub struct Family<'a> {
     pub known: Option<&'a Proposal>,
     /// Whether a resource or a candidate already has another create.
     pub is_managed: bool,
+    /// The resource or candidate whose read, at another path, returns the same schema.
+    pub twin: Option<&'a str>,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -205,7 +207,23 @@ impl<'a> Operations<'a> {
             key,
             known,
             is_managed: false,
+            twin: read.and_then(|read| self.twin(read)),
         })
+    }
+
+    fn twin(&self, read: usize) -> Option<&'a str> {
+        let (api, read) = (self.context.api, &self.all[read]);
+        let schema = creates::response(api, read)?;
+        let noun = read.meaning.route.noun();
+        let twin = self.proposals.iter().find(|proposal| {
+            let other = proposal.read.and_then(|other| self.get(other));
+            other.is_some_and(|other| {
+                other.usage == Use::Managed
+                    && other.meaning.route.noun() == noun
+                    && creates::response(api, other).as_ref() == Some(&schema)
+            })
+        });
+        twin.map(|twin| twin.name.as_str())
     }
 
     /// That of a candidate which would lose its objects, or of a resource with further creates.
@@ -232,6 +250,7 @@ impl<'a> Operations<'a> {
             key: key(self.context.api, item),
             known: Some(proposal),
             is_managed: !lacks_entry,
+            twin: None,
         })
     }
 
@@ -255,7 +274,8 @@ impl<'a> Operations<'a> {
             None => !lists_all(api, read) && read.documented.success().is_some(),
         };
         let mut reads = self.beside(delete);
-        if !has_item && key.is_some() {
+        let noun = delete.meaning.route.noun();
+        if !has_item && key.is_some_and(|key| fields::own_key(key, &noun).is_some()) {
             reads.extend(self.below(delete));
         }
         reads.retain(|read| {

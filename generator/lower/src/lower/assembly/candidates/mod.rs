@@ -28,11 +28,12 @@ use self::names::Names;
 use self::trial::Trials;
 use super::why_held_back;
 use crate::audit::Audit;
-use crate::infer::{self, Proposal};
+use crate::infer::{self, Proposal, bulk};
 use crate::lower::context::Context;
 use crate::lower::lint::settings_of;
 use crate::mapping::Extent;
 use crate::model::{Candidate, Confidence, Confirmation, Doubt, Provider};
+use crate::openapi::Api;
 use std::collections::BTreeMap;
 use tfsdk_conventions::suggestion::{Suggestion, Value};
 
@@ -156,7 +157,7 @@ fn of_family(trials: &Trials<'_>, names: &mut Names, family: &Family<'_>) -> Vec
     }
     let is_candidate = trials.audit.provider.candidates.contains_key(&noun);
     if offers.is_empty() && !family.is_managed && !is_candidate {
-        offers.push(without_create(trials, noun, family, first_failure));
+        offers.extend(without_create(trials, noun, family, first_failure));
     }
     offers
 }
@@ -189,22 +190,36 @@ fn without_create(
     name: String,
     family: &Family<'_>,
     failure: Option<String>,
-) -> Offer {
+) -> Option<Offer> {
     let api = trials.context.api;
     let item = infer::path(api, &family.object);
-    let cause = failure
-        .unwrap_or_else(|| format!("no operation was found that creates the objects at `{item}`"));
+    let cause = failure.unwrap_or_else(|| match family.twin {
+        Some(twin) => format!("`{twin}` has the objects of `{item}` at another path"),
+        None => format!("no operation was found that creates the objects at `{item}`"),
+    });
     let adoption = entries::adoption(api, &family.object, &cause);
     let adoption = adoption.and_then(|entry| trials.verified(&name, family.known, entry).ok());
     let (cause, confirmation) = match adoption {
         Some(entry) => (entry.cause.clone(), Confirmation::Entry(entry.text())),
-        None => (cause, Confirmation::Unknown),
+        None if is_object(api, family) => (cause, Confirmation::Unknown),
+        None => return None,
     };
-    Offer {
+    Some(Offer {
         name,
         candidate: candidate(trials, family, "create.missing", cause, confirmation),
         operations: family.object.operations().collect(),
-    }
+    })
+}
+
+/// Whether the delete removes one object. Otherwise it clears or stops something, as `DELETE /logs` does.
+fn is_object(api: &Api, family: &Family<'_>) -> bool {
+    let object = &family.object;
+    let delete = object.delete.map(|delete| &api.operations[delete]);
+    let is_written = !family.creates.is_empty() && object.read.is_some();
+    let is_bulk = delete.is_some_and(|delete| bulk::is_bulk(api, delete));
+    let is_shown = object.read.or(object.list).is_some();
+    let has_item = family.key.is_some() && (is_shown || !is_bulk);
+    is_written || has_item
 }
 
 fn candidate(

@@ -1,6 +1,7 @@
 //! Names the candidates of a family: after its object, and after the create if it has several.
 
 use super::families::Family;
+use crate::infer::evidence::fields;
 use crate::infer::evidence::meaning::Route;
 use crate::infer::{self, Proposal};
 use crate::lower::context::Context;
@@ -70,6 +71,12 @@ pub fn kinds(api: &Api, family: &Family<'_>) -> Vec<(Option<String>, Vec<usize>)
         .delete
         .or(family.object.read)
         .unwrap_or_default();
+    // A singleton is one object, however many operations write it.
+    if family.key.is_none() && !family.creates.is_empty() {
+        let mut creates = family.creates.clone();
+        creates.sort_by_key(|create| fields::request(&api.operations[*create]).is_none());
+        return vec![(None, creates)];
+    }
     let of_item = nouns(api, item);
     let mut kinds: Vec<(Option<String>, Vec<usize>)> = Vec::new();
     for &create in &family.creates {

@@ -57,7 +57,12 @@ impl Trials<'_> {
             update: self.context.operation(update),
         };
         let mut first_failure = None;
-        if let Some(entry) = self.first_of(name, known, draft.with_read(), &mut first_failure) {
+        if let Some(mut entry) = self.first_of(name, known, draft.with_read(), &mut first_failure) {
+            if entry.is_plain
+                && let Some(failure) = first_failure
+            {
+                entry.cause = failure;
+            }
             return Ok(entry);
         }
         // Beside a resource that reads its objects, one that does not is of no use.
