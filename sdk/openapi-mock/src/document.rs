@@ -319,7 +319,11 @@ impl Index {
         };
         let is_sent = (body.has(first) || body.has(words::without_id(first)))
             && words::field_for(second, &body.names()).is_some();
-        (is_sent && self.route(Verb::Delete, split(&item.shape).0).is_none()).then_some(item)
+        // Source text names both, and only the response shows them.
+        let returned = self.object(create);
+        let is_in_text = body.names().is_empty() && returned.has(first) && returned.has(second);
+        let is_known = is_sent || is_in_text;
+        (is_known && self.route(Verb::Delete, split(&item.shape).0).is_none()).then_some(item)
     }
 
     /// Other routes to an item that has no create of its own: `/volumes/snapshots/{id}` for `/snapshots/{id}`,

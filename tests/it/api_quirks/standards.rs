@@ -146,6 +146,30 @@ async fn a_mask_in_the_body_names_the_changes() {
 }
 
 #[tokio::test]
+async fn a_mask_names_the_properties_of_both_variants() {
+    let mut object =
+        schema(&json!({"id": {"=": {"type": "string", "readOnly": true}}, "name": "string"}));
+    object["oneOf"] = json!([
+        schema(&json!({"gas!": "string"})),
+        schema(&json!({"oil!": "string"}))
+    ]);
+    let object = json!({"=": object});
+    let document = updated_by(
+        &object,
+        &json!({"widget": object, "updateMask": "string"}),
+        &object,
+    );
+    let respond = |stored: &Json| match stored.get("widget") {
+        Some(widget) => json!({"id": "1", "oil": widget["oil"]}),
+        None => json!({"id": "1", "gas": stored["gas"]}),
+    };
+    let mut server = Server::start(&document, "", respond).await;
+    server.apply(&json!({"gas": {"gas": "a"}})).await;
+    let sent = server.apply(&json!({"oil": {"oil": "b"}})).await;
+    assert_eq!(sent["updateMask"], "gas,oil");
+}
+
+#[tokio::test]
 async fn a_revision_is_sent_under_the_name_that_the_update_requires() {
     let request = json!({"name!": "string"});
     let response = json!({"id": "string", "name": "string", "revision": "integer"});
@@ -161,6 +185,15 @@ async fn a_revision_is_sent_under_the_name_that_the_update_requires() {
         .await;
         assert_eq!(sent.json(), json!({"name": "b", name: 7}));
     }
+
+    let beside = json!({"widget!": request, "ifRevision!": "integer"});
+    let mut enveloped = updated_by(&request, &beside, &response);
+    enveloped["paths"]["/widgets/{id}"]["delete"]["parameters"] = json!([{"name": "ifRevision", "in": "query", "required": true, "schema": {"type": "integer"}}]);
+    let sent = update(&enveloped, computed.clone(), configs()).await;
+    assert_eq!(
+        sent.json(),
+        json!({"widget": {"name": "b"}, "ifRevision": 7})
+    );
 
     let mut in_query = document(&request, &response);
     in_query["paths"]["/widgets/{id}"]["patch"]["parameters"] = json!([{"name": "ifRevisionMatch", "in": "query", "required": true, "schema": {"type": "integer"}}]);

@@ -319,12 +319,31 @@ impl Bundler<'_> {
                     result.insert("x-mock-called-read-only".into(), true.into());
                     continue;
                 }
+                other if is_copied(other) && value.as_str().is_some() => {
+                    self.unquoted(position, other, value)
+                }
                 other if is_copied(other) => value.to_value(),
                 _ => continue,
             };
             result.insert(key.to_string(), converted);
         }
         Value::Object(result)
+    }
+
+    /// The string `value` of `keyword`, or the number or boolean that it has in quotes.
+    fn unquoted(&self, position: &Position, keyword: &str, value: &Tree) -> Value {
+        let is_bound = ["min", "max", "exclusive", "multipleOf"]
+            .iter()
+            .any(|start| keyword.starts_with(start));
+        let digits = super::schema::keyword::bounds::digits(value);
+        let typed = match keyword {
+            "default" if digits.is_some() || matches!(value.as_str(), Some("true" | "false")) => {
+                self.api.schema(position).default.clone()
+            }
+            _ if is_bound => digits.map(|digits| Tree::Number(digits.into())),
+            _ => None,
+        };
+        typed.as_ref().unwrap_or(value).to_value()
     }
 
     fn discriminator(&mut self, position: &Position, node: &Tree) -> Value {

@@ -28,6 +28,7 @@ pub fn settle(
         entry,
         shapes,
         update,
+        pinned: &subject.context.objects.pinned,
     });
     let (operations, attributes) = (&mut resource.operations, &mut resource.attributes);
     let etag = entry.and_then(|entry| entry.etag.as_ref());
@@ -46,13 +47,16 @@ pub fn settle(
                         .help("remove `etag`"),
                 );
             }
+            if let Some(inputs) = &renamed {
+                inputs.fill_property(Some(name), attributes, operations);
+            }
             (name.clone(), "the mapping sets it".to_owned())
         }
         Some((_, Etag::Never | Etag::Required)) => return,
         Some((_, Etag::Auto)) | None => {
             let in_property = renamed
                 .as_ref()
-                .and_then(|inputs| inputs.fill_property(attributes));
+                .and_then(|inputs| inputs.fill_property(None, attributes, operations));
             let in_parameter = renamed
                 .as_ref()
                 .and_then(|inputs| inputs.fill_parameter(attributes, operations));

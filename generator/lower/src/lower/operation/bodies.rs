@@ -408,7 +408,12 @@ fn update_request(
         .schema
         .as_ref()
         .map(|schema| infer::flat(api, schema));
-    let json_patch = json_patch(api, update, entry, created.as_ref());
+    let mut json_patch = json_patch(api, update, entry, created.as_ref());
+    // Users of a released provider may write SCIM's operations themselves.
+    json_patch.take_if(|property| {
+        let is_stated = entry.is_some_and(|entry| entry.body.is_some());
+        !is_stated && !property.is_empty() && subject.context.objects.pinned.had("", property)
+    });
     let (wrap, schema) = match json_patch {
         // A JSON Patch can change whatever the create takes.
         Some(_) => (String::new(), create.schema.clone()),

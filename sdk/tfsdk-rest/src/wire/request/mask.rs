@@ -1,9 +1,12 @@
 //! Update masks: the names of the properties that an update changes.
 
 use super::decision::{Decision, is_sendable};
+use super::encode;
 use super::styled::{self, Pairs};
-use crate::declaration::{Mask, Operation, Style};
+use super::view::View;
+use crate::declaration::{Attribute, Mask, Operation, Style};
 use crate::value::pointer;
+use std::collections::BTreeSet;
 use tfsdk::value::json::Json;
 
 /// The query parameters of the mask.
@@ -38,11 +41,35 @@ fn names(decision: &Decision) -> Vec<String> {
         .element
         .as_ref()
         .map_or(decision, |one| &one.decision);
-    let dotted = |attribute| {
-        let place = pointer::in_request(attribute);
-        Vec::from_iter(place.split('/').skip(1).map(pointer::unescape)).join(".")
-    };
-    let changes = decision.changes();
-    let sent = changes.filter(|one| is_sendable(one, decision.phase) && !one.inline);
-    sent.map(dotted).filter(|name| !name.is_empty()).collect()
+    let mut names = Vec::new();
+    for attribute in decision
+        .changes()
+        .filter(|attribute| is_sendable(attribute, decision.phase))
+    {
+        if attribute.inline {
+            names.extend(changed_properties(decision, attribute));
+        } else {
+            let place = pointer::in_request(attribute);
+            let steps: Vec<String> = place.split('/').skip(1).map(pointer::unescape).collect();
+            names.push(steps.join("."));
+        }
+    }
+    let mut seen = BTreeSet::new();
+    names.retain(|name| !name.is_empty() && seen.insert(name.clone()));
+    names
+}
+
+/// The members of a variant or an inlined map are properties of the object itself.
+fn changed_properties(decision: &Decision, inlined: &Attribute) -> Vec<String> {
+    let step = decision.root().of(inlined.name);
+    let [old, new] = [step.between(step.prior, step.prior), step].map(|side| {
+        let json = encode::member(inlined, side, View::Whole);
+        json.ok().flatten().unwrap_or_default()
+    });
+    let both = [&old, &new].into_iter().filter_map(Json::as_object);
+    let names = both.flat_map(|members| members.keys());
+    names
+        .filter(|name| old.get(name) != new.get(name))
+        .cloned()
+        .collect()
 }

@@ -2,9 +2,10 @@
 
 use super::decision::Transition;
 use super::{Content, Phase, encode, stated};
-use crate::declaration::{Attribute, IfMatch, Operation};
+use crate::declaration::{Attribute, IfMatch, Operation, Wire};
 use crate::failure::Failure;
 use tfsdk::value::json::Json;
+use tfsdk_conventions::placeholder;
 
 /// Puts the prior version into the body of an update, if the state has one. A JSON Patch, whose paths start with
 /// `around`, gets it as a `test` (RFC 6902, 4.6).
@@ -27,6 +28,12 @@ pub(super) fn put(
     let Some((attribute, part, place)) = found else {
         return Ok(());
     };
+    // A version under another name is beside the object if the envelope has a place for it.
+    let frame = stated::frame(operation).unwrap_or_default();
+    let is_in_frame = placeholder::in_template(frame).any(|address| address == name);
+    if is_in_frame && matches!(attribute.wire, Wire::Different(_)) {
+        return Ok(());
+    }
     let version = encode::json(&attribute.kind, part.prior, content.phase).map_err(Failure::new)?;
     match json {
         Json::Array(commands) => {
