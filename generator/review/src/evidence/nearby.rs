@@ -168,7 +168,7 @@ impl Home {
         self.ends_with_argument(neighbour) || neighbour.takes_any(&self.arguments)
     }
 
-    /// Whether an unused operation may supply a step that the resource lacks, change an argument, or complete a delete.
+    /// Whether an unused operation may supply a missing step, change a part of the object, or complete a delete.
     fn may_need(
         &self,
         managed: Managed<'_>,
@@ -192,8 +192,8 @@ impl Home {
         }
         match method {
             Method::Delete => !self.has_further_parameter(&neighbour.key),
-            // The resource uses the other of the two.
-            Method::Put | Method::Patch if self.keys.contains(&neighbour.key) => false,
+            // At its own path, the resource uses the other of the two. Below that, either sets a part of the object.
+            Method::Put | Method::Patch => !self.keys.contains(&neighbour.key),
             _ => neighbour.takes_any(&self.arguments),
         }
     }

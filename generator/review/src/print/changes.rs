@@ -46,6 +46,40 @@ pub fn lines(changes: &[Change]) -> Vec<Line> {
     lines
 }
 
+/// The changes of an edit, each on one line if its row states it: `attribute name: optional -> required`.
+pub fn short_lines(changes: &[Change]) -> Vec<String> {
+    let mut lines = Vec::new();
+    for group in groups(changes) {
+        let (change, title) = (group[0], group_title(&group));
+        if let Some(summary) = summary(change) {
+            lines.push(format!("{title}: {summary}"));
+        } else if !repeats_rows(change, changes) {
+            lines.extend(statements(change, &title));
+        }
+    }
+    lines
+}
+
+fn summary(change: &Change) -> Option<String> {
+    let now = change.now.as_deref().filter(|now| !now.is_empty())?;
+    let Some(before) = &change.before else {
+        return Some(format!("new, {now}"));
+    };
+    if !is_reworded(change) {
+        return None;
+    }
+    Some(match [before.as_str(), now].map(without_gap) {
+        ["", now] => format!("+ {now}"),
+        [before, ""] => format!("- {before}"),
+        [before, now] => format!("{before} -> {now}"),
+    })
+}
+
+fn without_gap(statement: &str) -> &str {
+    let rest = statement.strip_prefix(GAP);
+    rest.map_or(statement, |rest| rest.trim_start_matches("; "))
+}
+
 /// Whether it has only fields of the model, such as those of `then`, which rows such as `then POST /a` state in words.
 fn repeats_rows(change: &Change, all: &[Change]) -> bool {
     let has_text = [&change.before, &change.now]

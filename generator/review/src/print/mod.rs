@@ -9,7 +9,7 @@ mod columns;
 mod outline;
 mod quotes;
 
-pub(crate) use changes::GAP;
+pub(crate) use changes::{GAP, short_lines};
 pub use quotes::introduction;
 
 use crate::row::Detail;

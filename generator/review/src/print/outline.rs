@@ -38,6 +38,7 @@ pub fn lines(sheet: &Sheet, earlier: &mut Earlier) -> Vec<Line> {
             remarks.extend_from_slice(block);
         }
     }
+    remarks.sort_by_key(|row: &&Row| row.label == Label::Unused);
     let mut lines = remark_lines(&first, sheet.detail);
     lines.extend(request_lines(&requests, sheet.detail));
     lines.extend(remark_lines(&remarks, sheet.detail));
@@ -47,6 +48,7 @@ pub fn lines(sheet: &Sheet, earlier: &mut Earlier) -> Vec<Line> {
         lines.extend(unused_count(&remarks, sheet.detail));
     }
     if !attributes.is_empty() {
+        lines.push(Line::Own(String::new()));
         lines.extend(attribute_lines(sheet, attributes, earlier));
     }
     lines

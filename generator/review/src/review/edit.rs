@@ -2,7 +2,7 @@
 
 use super::{Review, Subject, Verdict};
 use crate::decisions::{Definition, Managed, Unmanaged};
-use crate::print::GAP;
+use crate::print::{GAP, short_lines};
 use crate::record::{Change, Record};
 use crate::row::{Detail, Label};
 use crate::spelling::first_words;
@@ -78,6 +78,14 @@ impl Verdict {
         self.changed.retain(|name| self.changes.contains_key(name));
         self.join_alike();
         dropped
+    }
+
+    /// The first `most` sheets of a shortened verdict, with one line for each change.
+    pub fn short_differences(&self, most: usize) -> String {
+        let sheets = self.changes.iter().take(most);
+        let sheets = sheets
+            .map(|(name, changes)| format!("== {name}\n{}\n", short_lines(changes).join("\n")));
+        sheets.collect()
     }
 
     /// Gives the sheets with the same changes one entry, named `pet, owner`.

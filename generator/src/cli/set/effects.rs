@@ -62,7 +62,11 @@ impl Effects {
         let mut sections = Vec::from_iter(list("new", &self.added));
         sections.extend(list("no longer generated", &self.removed));
         if !verdict.changed.is_empty() {
-            sections.push(verdict.differences(most(MOST_SHEETS), Output::Terminal));
+            sections.push(if is_verbose {
+                verdict.differences(usize::MAX, Output::Terminal)
+            } else {
+                verdict.short_differences(MOST_SHEETS)
+            });
         }
         verdict.changed.sort();
         sections.extend(list(

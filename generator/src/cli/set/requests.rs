@@ -173,25 +173,22 @@ fn without_common(own: &Json, other: &Json) -> String {
 impl Changed {
     pub fn text(&self, is_verbose: bool) -> String {
         let mut text = format!("requests of {}, for a sample\n", self.resource);
-        let (mut previous_title, mut printed) = (None, BTreeMap::new());
-        for step in &self.steps {
-            let lines = step.lines(is_verbose);
+        let mut printed = BTreeMap::new();
+        for requests in self.steps.chunk_by(|left, right| left.step == right.step) {
+            let step = &requests[0].step;
+            let lines: String = requests.iter().map(|request| request.lines(true)).collect();
             // An update mostly differs as the create does.
-            let first = *printed
-                .entry(lines.replace(UPDATED, ""))
-                .or_insert(&step.step);
-            let is_repeated = *first != step.step && !is_verbose;
-            let title = match &step.common {
-                _ if is_repeated => format!("{}: like {first}", step.step),
-                Some(call) => format!("{}: {}", step.step, one_line(call)),
-                None => step.step.clone(),
-            };
-            if previous_title.as_ref() != Some(&title) {
-                text += &format!("  {title}\n");
+            let first = *printed.entry(lines.replace(UPDATED, "")).or_insert(step);
+            if first != step && !is_verbose {
+                text += &format!("  {step}: like {first}\n");
+                continue;
             }
-            previous_title = Some(title);
-            if !is_repeated {
-                text += &lines;
+            for alike in requests.chunk_by(|left, right| left.common == right.common) {
+                text += &match &alike[0].common {
+                    Some(call) => format!("  {step}: {}\n", one_line(call)),
+                    None => format!("  {step}\n"),
+                };
+                text.extend(alike.iter().map(|request| request.lines(is_verbose)));
             }
         }
         text
