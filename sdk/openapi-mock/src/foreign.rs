@@ -65,7 +65,8 @@ pub fn add(
         return;
     };
     if let Some(key) = other.key(key).filter(|key| store.key(key).is_none()) {
-        let entry = other.entry(own, object);
+        let mut entry = other.entry(own, object);
+        other.rename(request, &mut entry.value, object);
         let value = entry.value.clone();
         store.objects.insert(key.clone(), entry);
         store.foreign = Foreign::Stored { key, value };
@@ -186,6 +187,19 @@ impl Other {
             self.alter(value, &object.unknown());
         }
         entry
+    }
+
+    /// Changes a name or a key that the request has sent, and that equals a parent's id only by chance.
+    fn rename(&self, request: &Request, value: &mut Value, object: &Schema) {
+        for (name, sent) in members(&request.body) {
+            let property = object.property(name);
+            let is_own_name = words::among(name, words::NAMES)
+                && request.argument(name).is_none()
+                && property.values().is_empty();
+            if is_own_name && sent.is_string() && value.get(name) == Some(sent) {
+                value[name] = Sampler::new(self.serial).id(&property, &property);
+            }
+        }
     }
 
     /// Changes each string and number by which a lookup might find the object.

@@ -38,13 +38,27 @@ impl Problem {
     /// The cause and the message, unless the lines below have all that the message says.
     pub(super) fn headline(&self, verbose: bool) -> String {
         let (cause, detail) = (self.cause, &self.detail);
-        let shows_response = self.is_rejection && self.suggestion.is_empty();
-        match self.subject() {
+        match (&self.response, self.subject()) {
             _ if verbose => format!("{cause}: {detail}"),
-            Some(subject) if shows_response => format!("{cause}: {subject}"),
-            None if shows_response => cause.to_string(),
+            (Some(response), subject) if self.is_rejection => {
+                let mut parts = vec![cause.to_string()];
+                parts.extend(subject);
+                // A remedy takes the place of the request and the response.
+                if !self.suggestion.is_empty() {
+                    parts.push(shortened(response, LONGEST_DETAIL));
+                }
+                parts.join(": ")
+            }
             _ if self.differences.is_empty() => format!("{cause}: {detail}"),
             _ => format!("{cause}: {}", shortened(detail, LONGEST_DETAIL)),
+        }
+    }
+
+    /// For a verdict: the response of a rejection, or else the message.
+    pub(super) fn reason(&self) -> &str {
+        match &self.response {
+            Some(response) if self.is_rejection => response,
+            _ => &self.detail,
         }
     }
 

@@ -244,7 +244,7 @@ impl ResourceReport {
     pub(super) fn verdict_line(&self, type_name: &str, has_alert: bool) -> String {
         let reason = match (self.problems().next(), &self.skipped) {
             (Some(_), _) if has_alert => self.failed_steps(),
-            (Some((step, problem)), _) => Some(format!("{step}: {}", problem.detail)),
+            (Some((step, problem)), _) => Some(format!("{step}: {}", problem.reason())),
             (None, Some(reason)) => Some(reason.clone()),
             _ if self.quick => Some("a basic create, import, update and destroy works".to_owned()),
             _ if self.verdict == Status::Incomplete => Some(format!(
