@@ -70,7 +70,7 @@ fn a_line_repeats_no_question_and_no_warning_that_it_has_not_caused() {
     assert_has(&set(&project, &[idle], 0).err, &["`order`"]);
     let line = "resources: {oven: {attributes: {name: {replace: true}}}}";
     let Printed { out, err } = set(&project, &[line], 0);
-    assert_has(&out, &["attribute name\n  + …; forces replacement\n"]);
+    assert_has(&out, &["attribute name: + forces replacement\n"]);
     assert!(
         !out.contains("new question") && !err.contains("warning"),
         "{out}{err}"
@@ -313,7 +313,7 @@ fn a_removal_takes_only_what_its_line_states() {
     assert_eq!(project.read("mapping.yaml"), both);
 
     let printed = set(&project, &["--remove", &entry("{replace: null}")], 0).out;
-    assert_has(&printed, &["attribute name\n  - …; forces replacement\n"]);
+    assert_has(&printed, &["attribute name: - forces replacement\n"]);
     let rest = project.read("mapping.yaml");
     assert!(
         rest.contains("sensitive: true") && !rest.contains("replace"),

@@ -114,7 +114,7 @@ fn the_sheet_says_that_a_removed_secret_is_cleared() {
             "mapping.yaml",
             &mapping(5, &format!("attributes: {{description: {{{keys}}}}}")),
         );
-        project.text("review widget")
+        project.text("review widget --full")
     };
     assert!(
         sheet("sensitive: true")

@@ -205,7 +205,11 @@ fn differing_types(api: &Api, attribute: &Attribute, sightings: &[Sighting<'_>])
             _ => format!("the {}", role.as_str()),
         };
         let types = types.into_iter().collect::<Vec<_>>().join(" or ");
-        let verb = if role.is_request() { "takes" } else { "has" };
+        let verb = match role {
+            Role::Create | Role::Update | Role::Then => "takes",
+            Role::Read | Role::FurtherRead => "returns",
+            Role::Created => "has",
+        };
         texts.push(format!("{types} in {place}"));
         briefs.push(format!("{place} {verb} {types}"));
     }

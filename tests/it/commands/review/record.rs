@@ -113,10 +113,14 @@ fn an_edit_that_matters_shows_as_a_short_difference() {
             &format!("version: 5\nresources: {{depot: {{{entry}}}}}\n"),
         );
         let text = project.text("review");
-        assert_has(&text, &["changed since its review", shown, "van: reviewed"]);
-        let lines = text.lines().filter(|line| {
-            !line.starts_with("resource ")
-                && !line.starts_with("  dismiss")
+        assert_has(
+            &text,
+            &["changed since its review", shown, "van       accepted"],
+        );
+        let (_, sheets) = text.split_once("== provider").expect(&text);
+        let (sheets, _) = sheets.rsplit_once("\n\n").expect(&text);
+        let lines = sheets.lines().filter(|line| {
+            !line.starts_with("  dismiss")
                 && !line.starts_with("  repair")
                 && !line.starts_with("question ")
         });

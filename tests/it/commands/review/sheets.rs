@@ -10,16 +10,16 @@ fn a_sheet_has_each_decision_beside_its_evidence() {
         &sheet,
         &[
             "== acme_depot: not reviewed\n",
-            "update   PUT /depots/{id} \"Edit a depot\"; sends all arguments\n  > Bays that the request omits are removed.\n",
-            "destroy  DELETE /depots/{id} \"Close a depot\"\n  > A closed depot can still be read for 30 days.\n",
+            "update   PUT /depots/{id}     \"Edit a depot\"; sends all arguments\n  > Bays that the request omits are removed.\n",
+            "destroy  DELETE /depots/{id}  \"Close a depot\"\n  > A closed depot can still be read for 30 days.\n",
             "  not sent: query parameter purge; boolean\n    > Erases the depot at once.\n",
             "request example also has > {\"kind\":\"cold\"}",
             "deleted  removed from state on 404 or 410\n",
             "status   the API returns phase (open, shut), which may show",
-            "string in the create, integer in the read",
+            "the create takes string, but the read returns integer",
             "    > In square metres, such as \"200m2\".\n",
-            "  gate: string, optional; forces replacement; drift is not detected\n    > x-audited: true\n",
-            "  bays.label: string, optional\n    > Painted on the floor.\n",
+            "  gate:        string        replacement     forces replacement; drift is not detected\n    > x-audited: true\n",
+            "  bays.label:  string        cleared\n    > Painted on the floor.\n",
         ],
     );
     assert!(
@@ -29,7 +29,7 @@ fn a_sheet_has_each_decision_beside_its_evidence() {
 }
 
 #[test]
-fn a_sheet_begins_with_its_questions_and_with_what_can_destroy_data() {
+fn a_sheet_begins_with_its_questions_its_replacements_and_its_requests() {
     let sheet = depots().text("review depot");
     let (legend, rows) = sheet
         .split_once("== acme_depot: not reviewed\n")
@@ -39,7 +39,7 @@ fn a_sheet_begins_with_its_questions_and_with_what_can_destroy_data() {
     let mut labels = Vec::from_iter(labels.filter_map(|line| line.split(' ').next()));
     labels.dedup();
     let first = [
-        "question", "replace", "destroy", "clear", "deleted", "status",
+        "question", "replace", "create", "read", "update", "destroy", "deleted", "status",
     ];
     assert_eq!(labels[..first.len()], first, "{sheet}");
 }
@@ -49,14 +49,7 @@ fn a_brief_sheet_quotes_a_passage_once_and_no_empty_description() {
     let project = depots();
     let sheet = project.text("review depot");
     assert_eq!(sheet.matches("Only the owners").count(), 1, "{sheet}");
-    assert_has(
-        &sheet,
-        &[
-            "  [1] > Only the owners",
-            "\n  see quote [1]\n",
-            "`--full` prints everything",
-        ],
-    );
+    assert_has(&sheet, &["  [1] > Only the owners", "\n  see quote [1]\n"]);
     assert!(!sheet.contains("The name of the depot."), "{sheet}");
     assert_has(
         &project.text("review depot --full"),
@@ -96,7 +89,7 @@ fn a_title_that_contradicts_its_step_or_an_unusual_deletion_is_shown() {
     assert_has(
         &project.text("review depot"),
         &[
-            "PUT /depots/{id} \"Create a depot\"",
+            "PUT /depots/{id}     \"Create a depot\"",
             "deleted  removed from state on 403 or 404",
         ],
     );
@@ -122,9 +115,32 @@ components:";
         "version: 7\nresources:\n  tray: /ovens/{oven_id}/trays\n",
     );
     let shake = "unused   POST /ovens/{oven_id}/trays/{id}/shake";
+    // The tray has no update, which this might be.
     assert_has(&project.text("review tray"), &[shake]);
     assert_has(&project.text("review oven --full"), &[shake]);
     assert!(!project.text("review oven").contains(shake));
+}
+
+#[test]
+fn a_sheet_counts_the_unused_operations_that_change_no_part_of_the_object() {
+    let others =
+        "  /ovens/{id}/ring: {parameters: *id, post: {responses: {'204': {description: Done}}}}
+  /ovens/{id}/log: {parameters: *id, get: {responses: {'200': {description: Done}}}}
+  /ovens/{id}/racks: {parameters: *id, put: {responses: {'204': {description: Done}}}}
+components:";
+    let project = Project::new(&edited(crate::commands::set::OVENS, "components:", others));
+    assert_has(
+        &project.text("review oven"),
+        &[
+            "unused   POST /ovens/{id}/warm",
+            "unused   PUT /ovens/{id}/racks",
+            "unused   2 more operations (`--full`)",
+        ],
+    );
+    assert_has(
+        &project.text("review oven --full"),
+        &["unused   POST /ovens/{id}/ring"],
+    );
 }
 
 #[test]
@@ -160,23 +176,24 @@ fn the_provider_has_its_credentials_as_they_are_sent_and_the_riskiest_resource_f
             "> Write the word Depot, a space and then the key.",
         ],
     );
-    let position = |name: &str| {
-        sheet
-            .find(&format!("resource {name}: not reviewed"))
-            .expect(&sheet)
-    };
+    let position = |name: &str| sheet.find(&format!("\n{name} ")).expect(&sheet);
     assert!(position("depot") < position("van"), "{sheet}");
 }
 
 #[test]
 fn a_candidate_has_a_sheet_and_cannot_be_accepted() {
     let project = Project::new(&DEPOTS.replace("/vans", "/events").replace("    delete:\n      summary: Scrap a van\n      responses:\n        \"204\": {description: Deleted}\n", ""));
-    assert_has(&project.text("review"), &["candidate event at /events"]);
+    assert_has(&project.text("review"), &["\ncandidate event\n"]);
+    assert_has(
+        &project.text("review --full"),
+        &["candidate event at /events"],
+    );
     assert_has(
         &project.text("review event"),
         &[
             "a candidate",
-            "create   POST /events \"Register a van\"",
+            "create   POST /events ",
+            "\"Register a van\"",
             "destroy  sends nothing",
             "> As the authority issued it.",
         ],
@@ -193,8 +210,8 @@ fn a_document_without_a_resource_is_still_reviewed() {
         "openapi: 3.0.3\ninfo: {title: Acme, version: '1'}\npaths:\n  /ring:\n    post:\n      summary: Ring the bell\n      responses: {'204': {description: OK}}\n",
     );
     assert_has(
-        &project.text("review"),
-        &["unused   POST /ring \"Ring the bell\"", "0 of 0 resources"],
+        &project.text("review --full"),
+        &["unused   POST /ring \"Ring the bell\"", "acme: 0 resources"],
     );
     assert_has(
         &project.text("review /ring"),

@@ -12,7 +12,7 @@ fn a_format_is_shown_however_values_are_compared() {
         "version: 5\nresources: {kiln: {at: /kilns, attributes: {yard: {equal: exact}}}}\n";
     let sheet = project(include_str!("yard_kilns.yaml"), mapping).text("review kiln");
     let row = sheet.lines().find(|line| line.starts_with("  yard:"));
-    assert_has(row.expect(&sheet), &["must be a UUID"]);
+    assert_has(row.expect(&sheet), &["a UUID"]);
 }
 
 #[test]

@@ -33,7 +33,7 @@ fn properties_around_the_object_are_named_at_each_level() {
                 "> Burns gas at once.",
                 "not sent: property order.urgent",
                 "omitted  no attribute stores weather, outside /kiln in the response to the read",
-                "  receipt: string, computed",
+                "  receipt:  string ",
             ],
         );
         assert!(!sheet.contains("stores receipt"), "{sheet}");
@@ -134,17 +134,20 @@ fn a_secret_of_the_resource_that_another_data_source_shows_is_named() {
 fn each_other_type_has_a_sheet() {
     let kilns = project(KILNS, MAPPING);
     assert_has(
-        &kilns.text("review"),
-        &["not reviewed: data.door, action.fire, ephemeral.visit"],
+        &kilns.text("review --full"),
+        &[
+            "Other types: 3 not read\n",
+            "not reviewed: data.door, action.fire, ephemeral.visit",
+        ],
     );
     assert_has(
         &kilns.text("review data.acme_door action.fire visit"),
         &[
-            "== data.acme_door: not reviewed\nread     GET /door; a missing object is an error, or with ignore_not_found = true gives exists = false\n",
-            "  combination: string, computed\n    > Opens the workshop.\n",
-            "invoke   POST /kilns/{id}/fire; ",
+            "== data.acme_door: not reviewed\nread     GET /door  a missing object is an error, or with ignore_not_found = true gives exists = false\n",
+            "  combination:  string\n    > Opens the workshop.\n",
+            "invoke   POST /kilns/{id}/fire  ",
             "does not wait for the work to finish; may return 202",
-            "  cone: integer, optional\n    > Higher is hotter.\n",
+            "  cone:     integer\n    > Higher is hotter.\n",
             "open     POST /visits",
             "close    sends nothing",
         ],
