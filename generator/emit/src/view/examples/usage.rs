@@ -67,6 +67,12 @@ struct Place<'p> {
 }
 
 impl Place<'_> {
+    /// As `global_alias` of an `alias` is, whose path has no key.
+    fn may_be_key(&self, name: &str) -> bool {
+        let is_keyless = self.depth == 0 && self.key.is_none();
+        is_keyless && name.rsplit('_').next() == Some(self.noun)
+    }
+
     fn address_of(&self, member: &str) -> String {
         format!("{}.{member}", self.address)
             .trim_start_matches('.')
@@ -418,7 +424,7 @@ impl Configuration<'_> {
         }
         let sample = sample.filter(|_| is_publishable);
         let stand_in = sample.and_then(|sample| {
-            if is_own_key {
+            if is_own_key || place.may_be_key(name) {
                 stand_in::of_key(name, place.noun, attribute, sample)
             } else {
                 stand_in::of(name, attribute, sample)

@@ -17,7 +17,8 @@ pub(super) fn with_import_advice(
     failure: Failure,
 ) -> Failure {
     let with_id = import::with_id_format(declaration);
-    let is_singleton = adoption::always_exists(declaration);
+    // An object with its id in the query has no key in its path either, but it has a delete.
+    let is_singleton = adoption::always_exists(declaration) && declaration.binding.delete.is_none();
     let is_duplicate = failure.rejection().reports_duplicate() && !is_singleton;
     if !is_duplicate && failure.status() != Some(409) {
         return failure;
