@@ -16,7 +16,7 @@ use crate::lower::operation::{pagination, request};
 use crate::lower::provider::server::Servers;
 use crate::lower::reference::{lookup, methods};
 use crate::mapping::{OperationMapping, ResourceMapping};
-use crate::model::{AttributeMap, Kind, Operation, Presence, Reason, Sent};
+use crate::model::{AttributeMap, Kind, Operation, Presence, Reason};
 use crate::openapi::{self, Api};
 use crate::source::Position;
 use std::collections::BTreeMap;
@@ -85,9 +85,7 @@ impl Finder<'_> {
         let among = match self.key(element) {
             Some(key) => BTreeMap::from([key]),
             None if self.has_joint_keys => {
-                let element = infer::flat(self.api, element);
-                untracked::joint_key(self.attributes, &element)
-                    .or_else(|| self.optional_key(&element))?
+                untracked::joint_key(self.attributes, &infer::flat(self.api, element))?
             }
             None => return None,
         };
@@ -118,19 +116,6 @@ impl Finder<'_> {
                 && matches!(attribute.kind, Kind::String)
                 && element.property(&attribute.wire).is_some();
             is_required.then(|| (attribute.wire.clone(), name))
-        })
-    }
-
-    /// An optional argument that names the object. The resource then requires it.
-    fn optional_key(&self, element: &openapi::Schema) -> Option<BTreeMap<String, String>> {
-        id::UNIQUE.iter().chain(id::DISPLAYED).find_map(|name| {
-            let attribute = self.attributes.find(name)?;
-            let is_shown = attribute.presence.is_argument()
-                && attribute.default.is_none()
-                && matches!(attribute.sent, Sent::Always | Sent::OnCreate)
-                && matches!(attribute.kind, Kind::String)
-                && element.property(&attribute.wire).is_some();
-            is_shown.then(|| BTreeMap::from([(attribute.wire.clone(), (*name).to_owned())]))
         })
     }
 

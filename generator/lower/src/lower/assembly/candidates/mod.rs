@@ -193,10 +193,11 @@ fn without_create(
 ) -> Option<Offer> {
     let api = trials.context.api;
     let item = infer::path(api, &family.object);
-    let cause = failure.unwrap_or_else(|| match family.twin {
-        Some(twin) => format!("`{twin}` has the objects of `{item}` at another path"),
-        None => format!("no operation was found that creates the objects at `{item}`"),
-    });
+    let cause = match (family.twin, failure) {
+        (Some(twin), _) => format!("`{twin}` has the objects of `{item}` at another path"),
+        (None, Some(failure)) => failure,
+        (None, None) => format!("no operation was found that creates the objects at `{item}`"),
+    };
     let adoption = entries::adoption(api, &family.object, &cause);
     let adoption = adoption.and_then(|entry| trials.verified(&name, family.known, entry).ok());
     let (cause, confirmation) = match adoption {
