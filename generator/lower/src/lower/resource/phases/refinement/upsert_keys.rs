@@ -13,7 +13,7 @@ use crate::lexicon::{last_word, sentences, split, upserts};
 use crate::lower::context::Subject;
 use crate::lower::decided::{self, EntryKey};
 use crate::lower::operation::crud::Crud;
-use crate::model::{Attribute, AttributeMap, Fact, OnConflict, Presence, Resource};
+use crate::model::{Attribute, AttributeMap, Fact, OnConflict, Presence, Resource, Sent};
 use crate::openapi::{Api, Operation};
 use tfsdk_conventions::id;
 
@@ -47,10 +47,11 @@ pub fn settle(subject: Subject<'_>, crud: &Crud<'_>, resource: &mut Resource) {
     }
 }
 
-/// The names of the scalar arguments that pass `test` and are no secrets.
+/// The names of the scalar arguments in the body that pass `test` and are no secrets.
 fn matching(attributes: &AttributeMap, test: impl Fn(&Attribute) -> bool) -> Vec<String> {
     let found = attributes.iter().filter(|(_, attribute)| {
         attribute.presence.is_argument()
+            && attribute.sent != Sent::Never
             && attribute.kind.is_scalar()
             && !attribute.sensitive
             && !attribute.is(Fact::LikelySecret)
