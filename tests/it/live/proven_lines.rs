@@ -51,6 +51,29 @@ fn a_default_is_written_only_if_null_is_no_state_of_its_own() {
 }
 
 #[test]
+fn a_value_that_comes_from_the_parent_is_no_default() {
+    for (inherits, expected) in [(true, json!("server")), (false, json!(30))] {
+        let shop = super::updates::shop("days: {type: integer}", false, move |call| {
+            if call.body.get("days").is_some_and(Json::is_null) {
+                call.body.as_object_mut().expect("a body").remove("days");
+            }
+            let shelf = call.objects.get(call.path.trim_end_matches("/boxes"));
+            let days = match shelf {
+                Some(shelf) if inherits => shelf["days"].clone(),
+                _ => json!(30),
+            };
+            fill_in(call, "days", days);
+            call.usual()
+        });
+        let output = shop.project.command("box --fix --yes").output();
+        let report = printed(&output.expect("gen runs"));
+        let days = &entry(&shop, "box")["attributes"]["days"];
+        assert_eq!(days["default"], expected, "{report}");
+        shop.assert_untouched();
+    }
+}
+
+#[test]
 fn a_flag_with_three_states_keeps_its_null() {
     let shop = vans("heated: {type: boolean, nullable: true}", &[], |call| {
         fill_in(call, "heated", json!(true));

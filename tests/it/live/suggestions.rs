@@ -63,7 +63,7 @@ fn fix_finds_the_one_argument_of_a_group_that_an_output_changes_with() {
     let shop = Shop::start(|call| {
         let (status, mut body) = call.usual();
         if body["id"].is_number() {
-            body["ticket"] = format!("t{}", body["width"]).into();
+            body["ticket"] = format!("{}-w{}", body["id"], body["width"]).into();
         }
         (status, body)
     });

@@ -2,11 +2,15 @@
 //!
 //! A `port` may be 80 only while the `protocol` is `http`. So one more object is created without `port`, and with other
 //! values for the other arguments. If its `port` differs, the value follows them.
+//!
+//! A record's `ttl` may also be 3600 only while its zone's `default_ttl` is. So if a parent has a setting with the same
+//! value, one more object is created while that setting is changed.
 
 use super::{Assignment, Experiment};
 use crate::body;
 use crate::fix::derive;
 use gen_model::model::Kind;
+use serde_json::Value as Json;
 
 /// Each default costs an object.
 const MOST_DEFAULTS: usize = 6;
@@ -33,12 +37,37 @@ impl Experiment<'_> {
             }
         }
         if !needed.is_empty() {
-            self.compare_defaults(needed).await;
+            self.compare_defaults(needed.clone()).await;
         }
         preferable.retain(|(path, _)| !self.may_follow_untried_argument(path));
-        for default in preferable.into_iter().take(MOST_DEFAULTS) {
-            self.compare_defaults(vec![default]).await;
+        preferable.truncate(MOST_DEFAULTS);
+        for default in &preferable {
+            self.compare_defaults(vec![default.clone()]).await;
         }
+        for (path, initial) in needed.into_iter().chain(preferable) {
+            let is_open = self.table.follows_others.get(&path) != Some(&true);
+            if is_open && !body::is_blank(&initial) && self.is_inherited(&path, &initial).await {
+                self.table.follows_others.insert(path, true);
+            }
+        }
+    }
+
+    /// Whether a new object gets another value than `initial` while a setting of its parent is changed.
+    async fn is_inherited(&mut self, path: &str, initial: &Json) -> bool {
+        for [change, back] in self.fixture.setting_updates(path, initial).await {
+            // A failed check of the parent belongs to its own test, and the server may have the value all the same.
+            let _ = self.fixture.update_parent(&change).await;
+            let created = self.create_another(&[]).await.ok();
+            if let Some(object) = &created {
+                self.discard(object).await;
+            }
+            let _ = self.fixture.update_parent(&back).await;
+            let state = created.map(|object| self.decoded_read(&object.read));
+            if state.is_some_and(|state| body::get(&state, path) != initial) {
+                return true;
+            }
+        }
+        false
     }
 
     /// Whether the server may build the value from an argument that the experiment could not vary, so that a comparison

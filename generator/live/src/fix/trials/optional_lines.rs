@@ -149,19 +149,12 @@ impl ResourceTest<'_, '_> {
 
     /// Whether a line for an output holds beyond the test's objects, which are empty. True for any other line.
     fn holds_with_children(&self, fix: &Fix) -> bool {
-        let (Some(name), output_updates) =
-            (fix.attribute_path(), &self.best.outcome.output_updates)
-        else {
-            return true;
-        };
-        let Some(updates) = output_updates.get(name) else {
-            return true;
-        };
+        let output_updates = &self.best.outcome.output_updates;
+        let output = fix
+            .attribute_path()
+            .and_then(|name| output_updates.get_key_value(name));
         let token = &self.context.server.token;
-        match fix.value_of("stable") {
-            Some(_) => outputs::proves_stable(name, updates, token),
-            None => outputs::proves_sources(name, updates, token),
-        }
+        output.is_none_or(|(name, updates)| outputs::is_proven(name, updates, token))
     }
 
     /// The lines with `volatile` that this run does not write.

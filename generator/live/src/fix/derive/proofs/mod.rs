@@ -15,7 +15,7 @@
 //! | `soft_delete` | The delete set the mark | An update sets it too, as with `archived` |
 //! | `equal`, `order`, `own` | A read has the test value in another spelling or order, or beside the server's own | |
 //! | `read: never` | The server accepted the value, and no read has it | A read has it as it was sent |
-//! | `default: 19` | Two new objects had 19, and a third with other arguments no other value | No read shows the argument; null is a state of its own; a new object has another value |
+//! | `default: 19` | Two new objects had 19, and none with other arguments or another setting of its parent had another value | No read shows the argument; null is a state of its own; a new object has another value |
 //! | `default: server` | A new object had a value, and no removal restored it | A removal stores null |
 //! | `clear: reset` | A new object had a value. Removals are sent as before | |
 //! | `clear: send_null`, `clear: send_empty` | A read lacks the value after that update. If no read shows it, only that update was accepted | |
@@ -24,7 +24,7 @@
 //! | `computed` | No write stored it, and the server chose a value | A write has stored it |
 //! | `replace` | An update was rejected, and a create stored the same value | An update has worked (`trials/conclusion`) |
 //! | `volatile: true` | It changed in an update of another argument | |
-//! | `volatile: {with: name}` | It stayed in an update of each other argument | It is an amount (`outputs`) |
+//! | `volatile: {with: name}` | It stayed in an update of each other argument | It is no id, name or address (`outputs`) |
 //! | `stable` | It stayed in an update of each argument | It is no id, name or address (`outputs`) |
 //! | `sensitive` | A read masks it, or a value has the form of a secret. This alone overrules the rule: an `output` must then be sensitive too | |
 //! | `kept_by` | A read shows the secret after an update without it | No read shows it (`trials/shortlist`) |

@@ -1,13 +1,14 @@
 //! Decides whether an output that has stayed in the test's updates would also stay in an object that is in use.
 //!
 //! A test object is empty. Its `utilization` is "0.0" and its `health` "ok" whatever its `capacity`, until it has children.
-//! Nothing shows which objects or events the server counts, so the value itself must rule that out:
+//! Nothing shows which objects or events the server counts, so `stable` and `volatile: {with: …}` are written only for a
+//! value that names something:
 //!
-//! | Value | Example | `stable` | `volatile: {with: …}` |
-//! | --- | --- | --- | --- |
-//! | Names something: an id, the object's name, a URL or a host | `VAN-105`, `eu.shop.example` | Written | Written |
-//! | Has an amount | `0.0`, `0 of 10 used` | Suggested | Suggested |
-//! | Any other | `ok` | Suggested | Written |
+//! | Value | Example | The line is |
+//! | --- | --- | --- |
+//! | A URL, a host or an id | `eu.shop.example`, `k3Zp81Qw77aB` | Written |
+//! | Has the object's id or name, and no amount | `VAN-105` | Written |
+//! | Any other | `0.0`, `north: 0 of 10 used`, `ok` | Suggested |
 
 use crate::body;
 use crate::table::outputs::{Effect, OutputUpdate};
@@ -21,33 +22,20 @@ const DIGESTS: [usize; 3] = [32, 40, 64];
 /// As in `0GiB`.
 const LONGEST_UNIT: usize = 3;
 
-#[derive(Debug, PartialEq)]
-enum Content {
-    Identifier,
-    Amount,
-    Text,
-}
-
-pub fn proves_stable(name: &str, updates: &[OutputUpdate], token: &str) -> bool {
-    updates
-        .iter()
-        .all(|update| content(name, &update.value, &update.id, token) == Content::Identifier)
-}
-
-/// Whether the updates that have kept the output prove that their arguments do not affect it.
-pub fn proves_sources(name: &str, updates: &[OutputUpdate], token: &str) -> bool {
+/// Whether the updates that have kept the output `name` prove that their arguments do not affect it.
+pub fn is_proven(name: &str, updates: &[OutputUpdate], token: &str) -> bool {
     updates
         .iter()
         .filter(|update| update.effect == Effect::Kept)
-        .all(|update| content(name, &update.value, &update.id, token) != Content::Amount)
+        .all(|update| is_identifier(name, &update.value, &update.id, token))
 }
 
 /// `id` has the parts of the object's import ID, and `token` is in its name.
-fn content(name: &str, value: &Json, id: &[Json], token: &str) -> Content {
+fn is_identifier(name: &str, value: &Json, id: &[Json], token: &str) -> bool {
     let text = body::text(value).unwrap_or_default();
     let is_named_id = name.ends_with("_id") && !["", "0", "-1"].contains(&text.as_str());
     if is_named_id || is_address(&text) || is_uuid(&text) {
-        return Content::Identifier;
+        return true;
     }
     let mut rest = text.clone();
     let mut has_id = false;
@@ -60,13 +48,8 @@ fn content(name: &str, value: &Json, id: &[Json], token: &str) -> Content {
             has_id = true;
         }
     }
-    if words(&rest).any(is_amount) {
-        Content::Amount
-    } else if has_id || body::mentions(value, token) || words(&rest).any(is_generated) {
-        Content::Identifier
-    } else {
-        Content::Text
-    }
+    let names_something = has_id || body::mentions(value, token) || words(&rest).any(is_generated);
+    names_something && !words(&rest).any(is_amount)
 }
 
 fn words(text: &str) -> impl Iterator<Item = &str> {
@@ -114,20 +97,13 @@ mod tests {
             "VAN-105;http://127.0.0.1/vans/105;eu.shop.example;10.0.0.7;Van tf-xqzaaa;k3Zp81Qw77aB";
         let amounts = "0;0.0;0%;0 of 10 used;0GiB;$0.00;00:00:00;105: 0 vans;tf-xqzaaa (0);0.0.0.0";
         let texts = "ok;empty;n/a;PT0S;t7;d41d8cd98f00b204e9800998ecf8427e";
-        for (values, expected) in [
-            (identifiers, Content::Identifier),
-            (amounts, Content::Amount),
-            (texts, Content::Text),
-        ] {
+        for (values, expected) in [(identifiers, true), (amounts, false), (texts, false)] {
             for value in values.split(';') {
-                let found = content("label", &json!(value), &[json!(105)], "xqz");
+                let found = is_identifier("label", &json!(value), &[json!(105)], "xqz");
                 assert_eq!(found, expected, "{value}");
             }
         }
-        assert_eq!(
-            content("owner_id", &json!(7), &[], "xqz"),
-            Content::Identifier
-        );
-        assert_eq!(content("free", &json!(7), &[], "xqz"), Content::Amount);
+        assert!(is_identifier("owner_id", &json!(7), &[], "xqz"));
+        assert!(!is_identifier("free", &json!(7), &[], "xqz"));
     }
 }
