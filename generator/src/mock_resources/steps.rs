@@ -205,8 +205,31 @@ fn write(resource: &Resource, operation: &Operation, role: Role, after: Option<L
     step.moves = moves(resource, &layout, &step.keys);
     if role == Role::Update {
         add_removals(resource, operation, &layout, &mut step);
+        add_upsert_keys(resource, &layout, &mut step);
     }
     step
+}
+
+/// An update that repeats the create, and takes no id, selects its object by the arguments that force replacement.
+fn add_upsert_keys(resource: &Resource, layout: &Layout, step: &mut Step) {
+    let own = resource.import.last().map(|id| places::slot(resource, id));
+    let takes_id = step.keys.iter().any(|key| Some(&key.slot) == own.as_ref());
+    let is_upsert = step.operation == resource.operations.create.call();
+    let Some(object) = &layout.object else {
+        return;
+    };
+    if takes_id || !is_upsert {
+        return;
+    }
+    for (name, attribute) in &resource.attributes {
+        let is_sent = attribute.sent == Sent::Always && attribute.kind.is_scalar();
+        if attribute.replaces && is_sent && attribute.is_readable() {
+            step.keys.push(Key {
+                sent: format!("{object}{}", places::sent(attribute)),
+                slot: places::slot(resource, name),
+            });
+        }
+    }
 }
 
 fn moves(resource: &Resource, layout: &Layout, keys: &[Key]) -> Vec<Move> {

@@ -61,6 +61,7 @@ impl<'a> Exchange<'a> {
     /// `None` if the step needs an object, and there is none.
     fn serve(&self, store: &mut Store) -> Option<Reply> {
         let key = match (self.step.role, self.find(store)) {
+            (Role::Create, _) if self.upserts_existing(store) => return None,
             (Role::Create, _) => return Some(self.create(store)),
             (Role::Accompany, key) => {
                 let entry = key.map(|key| store.objects[&key].clone());
@@ -80,6 +81,26 @@ impl<'a> Exchange<'a> {
             Role::Delete => Some(self.delete(store, &key)),
             _ => Some(self.update(store, &key)),
         }
+    }
+
+    /// Whether the create is also an update, which finds a stored object by values of the body other than its id.
+    fn upserts_existing(&self, store: &Store) -> bool {
+        let own = self.resource.identity.last();
+        let is_upsert = |step: &&Step| {
+            step.role == Role::Update
+                && step.operation == self.step.operation
+                && step.keys.iter().any(|key| key.sent.starts_with("/body"))
+                && step.keys.iter().all(|key| Some(&key.slot) != own)
+        };
+        self.resource.steps.iter().filter(is_upsert).any(|step| {
+            let update = Exchange {
+                request: self.request,
+                resource: self.resource,
+                step,
+                input: self.input.clone(),
+            };
+            update.find(store).is_some()
+        })
     }
 
     /// The operation that creates the resource's objects.
