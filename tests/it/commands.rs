@@ -105,6 +105,17 @@ impl Project {
         serde_json::from_str(&self.text(&format!("{words} --format json"))).expect("JSON")
     }
 
+    /// Packages the provider for this machine.
+    fn release(&self, version: &str) {
+        let system = std::env::consts::OS.replace("macos", "darwin");
+        let processor = std::env::consts::ARCH
+            .replace("x86_64", "amd64")
+            .replace("aarch64", "arm64");
+        self.text(&format!(
+            "package --version {version} --platform {system}_{processor} --uncompressed"
+        ));
+    }
+
     /// The model without the reasons for it.
     fn decided(&self) -> Value {
         fn strip(value: &mut Value) {

@@ -109,9 +109,8 @@ impl Cards<'_> {
                 &self.command("test", "--live URL --record"),
             );
         let evidence = self.subject.evidence.iter();
-        let mut cards: Vec<Card> = evidence.map(|evidence| failure(evidence, tone)).collect();
-        cards.push(verdict);
-        cards
+        let failures = evidence.map(|evidence| failure(evidence, tone));
+        std::iter::once(verdict).chain(failures).collect()
     }
 
     pub fn review(&self) -> Vec<Card> {
@@ -181,7 +180,8 @@ impl Cards<'_> {
 
 fn failure(evidence: &Evidence, tone: Tone) -> Card {
     let check = check_name(&evidence.check, &evidence.argument);
-    let card = Card::new(tone, &format!("It failed {check}: {}", evidence.detail))
+    let card = Card::new(tone, &format!("Failed: {check}"))
+        .with("Problem", Style::Prose, &evidence.detail)
         .with("Sent", Style::Code, &evidence.sent)
         .with("Stored", Style::Code, &evidence.stored)
         .with("Request", Style::Code, &evidence.request)

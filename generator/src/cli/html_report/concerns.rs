@@ -1,9 +1,9 @@
 //! Sorts what deserves a reviewer's attention by its kind, across all types.
 
 use super::Tone;
-use super::subject::{Subject, check_name, why_unproven};
+use super::subject::{Subject, check_name, checks_of, why_unproven};
 use crate::evolve::Change;
-use crate::model::Fact;
+use crate::model::{Attribute, Fact};
 use gen_lower::for_review::{is_replaced_by_mapping, is_shown_by_mapping};
 use gen_review::{SheetKind, State};
 
@@ -17,6 +17,8 @@ pub struct Concern {
 }
 
 pub struct Item {
+    /// The type that it is about, if that is not its subject: a removed type has no page.
+    pub other_type: Option<String>,
     /// Empty if it is about the whole type.
     pub attribute: String,
     pub text: String,
@@ -69,12 +71,12 @@ pub const OBSTACLES: [Concern; 6] = [
 ];
 
 /// These do not hold back a release, because someone may have chosen them.
-pub const DECISIONS: [Concern; 8] = [
+pub const DECISIONS: [Concern; 9] = [
     Concern {
         key: "breaking",
         tone: Tone::Bad,
         title: "Breaking changes",
-        meaning: "A configuration that worked with the last release may fail, or plan a change.",
+        meaning: "A configuration that worked with the last release may fail or plan a change, so the next release needs a new major version.",
         items: breaking,
     },
     Concern {
@@ -87,7 +89,7 @@ pub const DECISIONS: [Concern; 8] = [
     Concern {
         key: "waived",
         tone: Tone::Warn,
-        title: "Waived checks",
+        title: "Waivers of live checks",
         meaning: "The overrides excuse these checks of the live test, so nothing proves them.",
         items: waived,
     },
@@ -99,11 +101,11 @@ pub const DECISIONS: [Concern; 8] = [
         items: dismissed,
     },
     Concern {
-        key: "replacing",
+        key: "mapped-replacing",
         tone: Tone::Warn,
-        title: "Arguments that force replacement",
-        meaning: "Changing one destroys the object. Check that the API cannot update it. Keys of parent objects are left out.",
-        items: replacing,
+        title: "Replacements that the mapping forces",
+        meaning: "A line of the mapping says that a change of these arguments destroys the object. Check that the API cannot update them.",
+        items: mapped_replacements,
     },
     Concern {
         key: "block",
@@ -111,6 +113,13 @@ pub const DECISIONS: [Concern; 8] = [
         title: "Provider block not accepted",
         meaning: "Its sheet has the endpoint and the credentials, which every type uses.",
         items: unaccepted_block,
+    },
+    Concern {
+        key: "replacing",
+        tone: Tone::Plain,
+        title: "Replacements that the document implies",
+        meaning: "`gen` found no update for these arguments, so a change destroys the object. Keys of parent objects are left out.",
+        items: inferred_replacements,
     },
     Concern {
         key: "pages",
@@ -131,6 +140,7 @@ pub const DECISIONS: [Concern; 8] = [
 impl Item {
     fn new(attribute: &str, text: String) -> Self {
         Self {
+            other_type: None,
             attribute: attribute.to_owned(),
             text,
         }
@@ -146,7 +156,7 @@ fn failed(subject: &Subject<'_>) -> Vec<Item> {
     let status = &subject.status;
     let text = match subject.evidence.first() {
         Some(first) => format!(
-            "failed {}: {}",
+            "{}: {}",
             check_name(&first.check, &first.argument),
             first.detail
         ),
@@ -189,38 +199,46 @@ fn questions(subject: &Subject<'_>) -> Vec<Item> {
         .collect()
 }
 
-fn change_item(change: &Change) -> Item {
-    Item::new(&change.attribute, change.sentence())
+fn change_item(subject: &Subject<'_>, change: &Change) -> Item {
+    let is_of_block = subject.status.kind == SheetKind::Provider;
+    Item {
+        other_type: is_of_block.then(|| change.name.clone()),
+        ..Item::new(&change.attribute, change.sentence())
+    }
 }
 
 fn breaking(subject: &Subject<'_>) -> Vec<Item> {
     let changes = subject.status.changes.iter();
     let breaking = changes.filter(|change| change.breaking);
-    breaking.map(change_item).collect()
+    breaking.map(|change| change_item(subject, change)).collect()
 }
 
 fn compatible(subject: &Subject<'_>) -> Vec<Item> {
     let changes = subject.status.changes.iter();
     let compatible = changes.filter(|change| !change.breaking);
-    compatible.map(change_item).collect()
+    compatible.map(|change| change_item(subject, change)).collect()
 }
 
-fn shown_secrets(subject: &Subject<'_>) -> Vec<Item> {
+fn attribute_items(subject: &Subject<'_>, is_wanted: impl Fn(&Attribute) -> bool) -> Vec<Item> {
     subject
         .listed_attributes()
-        .filter(|(_, attribute)| is_shown_by_mapping(attribute))
+        .filter(|(_, attribute)| is_wanted(attribute))
         .map(|(address, _)| Item::new(address, format!("`{address}`")))
         .collect()
 }
 
+fn shown_secrets(subject: &Subject<'_>) -> Vec<Item> {
+    attribute_items(subject, is_shown_by_mapping)
+}
+
 fn waived(subject: &Subject<'_>) -> Vec<Item> {
-    let waivers = subject.status.live.iter().flat_map(|live| &live.waived);
-    waivers
-        .map(|waiver| {
-            let check = check_name(&waiver.check, &waiver.argument);
-            Item::new(&waiver.argument, format!("{check}: {}", waiver.reason))
-        })
-        .collect()
+    let mut items = Vec::new();
+    for waivers in subject.waivers() {
+        let first = &waivers[0];
+        let text = check_name(&checks_of(waivers), &first.argument);
+        items.push(Item::new(&first.argument, format!("{text}: {}", first.reason)));
+    }
+    items
 }
 
 fn dismissed(subject: &Subject<'_>) -> Vec<Item> {
@@ -230,20 +248,18 @@ fn dismissed(subject: &Subject<'_>) -> Vec<Item> {
         .collect()
 }
 
-fn replacing(subject: &Subject<'_>) -> Vec<Item> {
-    let mut items = Vec::new();
-    for (address, attribute) in subject.listed_attributes() {
-        if !subject.forces_replacement(attribute) || attribute.is(Fact::FillsParent) {
-            continue;
-        }
-        let text = if is_replaced_by_mapping(attribute) {
-            format!("`{address}`, because the mapping says so")
-        } else {
-            format!("`{address}`")
-        };
-        items.push(Item::new(address, text));
-    }
-    items
+fn mapped_replacements(subject: &Subject<'_>) -> Vec<Item> {
+    attribute_items(subject, |attribute| {
+        subject.forces_replacement(attribute) && is_replaced_by_mapping(attribute)
+    })
+}
+
+fn inferred_replacements(subject: &Subject<'_>) -> Vec<Item> {
+    attribute_items(subject, |attribute| {
+        subject.forces_replacement(attribute)
+            && !is_replaced_by_mapping(attribute)
+            && !attribute.is(Fact::FillsParent)
+    })
 }
 
 fn unaccepted_block(subject: &Subject<'_>) -> Vec<Item> {

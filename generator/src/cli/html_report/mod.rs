@@ -160,7 +160,7 @@ pub fn page(
     analysis: &Analysis,
     findings: &Findings,
 ) -> Result<Page, Problem> {
-    let status = Status::of_analysis(input, analysis, findings)?;
+    let status = Status::of_intact_files(input, analysis, findings)?;
     let is_ready = status.is_ready();
     let release = match &status.last_release {
         Some(version) => format!("Last release: {version}"),

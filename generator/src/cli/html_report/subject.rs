@@ -6,7 +6,7 @@ use crate::mapping::Dismissal;
 use crate::model::{Attribute, AttributeMap, Provider};
 use crate::render::report::Html;
 use crate::report::Analysis;
-use gen_live::{Evidence, Failures, RecordedVerdict, Summary};
+use gen_live::{Evidence, Failures, RecordedVerdict, Summary, Waiver};
 use gen_review::{Sheet, SheetKind, SheetView, State};
 use std::collections::BTreeMap;
 
@@ -114,6 +114,14 @@ impl Subject<'_> {
         self.status.is_resource() && gen_review::may_replace(attribute)
     }
 
+    /// The waived checks, grouped by their argument and their reason.
+    pub fn waivers(&self) -> impl Iterator<Item = &[Waiver]> {
+        self.status.live.iter().flat_map(|live| {
+            live.waived
+                .chunk_by(|left, right| left.argument == right.argument && left.reason == right.reason)
+        })
+    }
+
     pub fn review_tone(&self) -> Tone {
         match self.status.review {
             State::Reviewed => Tone::Good,
@@ -150,13 +158,18 @@ impl Subject<'_> {
     }
 }
 
-/// "the `update` check of `size`", or of the whole object if `argument` is empty.
+/// "`size` (update)", or "the object (create)" if `argument` is empty.
 pub fn check_name(check: &str, argument: &str) -> String {
     if argument.is_empty() {
-        format!("the `{check}` check")
+        format!("the object ({check})")
     } else {
-        format!("the `{check}` check of `{argument}`")
+        format!("`{argument}` ({check})")
     }
+}
+
+pub fn checks_of(waivers: &[Waiver]) -> String {
+    let checks: Vec<&str> = waivers.iter().map(|waiver| waiver.check.as_str()).collect();
+    checks.join(", ")
 }
 
 /// Why a resource has not passed, apart from failures that nothing waives and from later changes.

@@ -10,7 +10,7 @@ use serde::Serialize;
 use std::cmp::Reverse;
 
 /// More names do not fit beside a concern's title.
-const MOST_PREVIEWED: usize = 6;
+const MOST_PREVIEWED: usize = 4;
 
 const KINDS: [(SheetKind, &str, &str); 4] = [
     (SheetKind::Resource, "resources", "Resources"),
@@ -139,9 +139,10 @@ fn listed(concern: &Concern, subjects: &[Subject<'_>]) -> ConcernView {
     let (mut items, mut names) = (Vec::new(), Vec::new());
     for subject in subjects {
         for item in (concern.items)(subject) {
+            let name = item.other_type.as_ref().unwrap_or(&subject.status.name);
             names.push(match item.attribute.as_str() {
-                "" => subject.status.name.clone(),
-                attribute => format!("{}.{attribute}", subject.status.name),
+                "" => name.clone(),
+                attribute => format!("{name}.{attribute}"),
             });
             items.push(ItemView {
                 link: subject.link(),

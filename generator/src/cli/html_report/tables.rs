@@ -1,6 +1,6 @@
 //! Lays out a sheet as tables, each with the document's text in its last column.
 
-use super::subject::Subject;
+use super::subject::{Subject, check_name, checks_of};
 use crate::render::report::Html;
 use gen_lower::for_review::is_shown_by_mapping;
 use gen_review::{AttributeView, Quote, RemarkView, RequestView, SheetView};
@@ -69,7 +69,9 @@ impl Cell {
     }
 
     fn quoting(mut self, quotes: &[Quote]) -> Self {
-        self.quotes.extend(quotes.iter().map(QuoteView::new));
+        // The others only repeat a name, or are the same throughout the document.
+        let telling = quotes.iter().filter(|quote| quote.limit > 0);
+        self.quotes.extend(telling.map(QuoteView::new));
         self
     }
 }
@@ -128,7 +130,7 @@ pub fn arguments(subject: &Subject<'_>) -> Table {
     let row = |argument: &AttributeView| {
         vec![
             name_cell(subject, argument),
-            Cell::new(Style::Code, &argument.r#type).with(Style::Prose, &argument.needed),
+            Cell::new(Style::Code, &argument.r#type).with(Style::Faint, &argument.needed),
             Cell::new(Style::Prose, &argument.if_removed),
             Cell::new(Style::Prose, &argument.notes.join("; ")),
             Cell::default().quoting(&argument.quotes),
@@ -188,16 +190,16 @@ pub fn remarks(sheet: &SheetView) -> Table {
 }
 
 pub fn waivers(subject: &Subject<'_>) -> Table {
-    let waivers = subject.status.live.iter().flat_map(|live| &live.waived);
-    let rows = waivers.map(|waiver| {
+    let rows = subject.waivers().map(|waivers| {
+        let first = &waivers[0];
         vec![
-            Cell::new(Style::Name, &waiver.argument).with(Style::Warn, &waiver.check),
-            Cell::new(Style::Prose, &waiver.reason),
+            Cell::new(Style::Prose, &check_name(&checks_of(waivers), &first.argument)),
+            Cell::new(Style::Prose, &first.reason),
         ]
     });
     Table {
         layout: "reasons",
-        headings: vec!["Check", "Reason in the overrides"],
+        headings: vec!["Checks", "Reason in the overrides"],
         rows: rows.collect(),
     }
 }

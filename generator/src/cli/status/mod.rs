@@ -72,6 +72,20 @@ impl Status {
         Self::assemble(model, &folder, inspection, summaries, since)
     }
 
+    /// Like [`Self::of_analysis`], but such a file is an error, for a reader who would not see the warning.
+    pub fn of_intact_files(
+        input: &InputArguments,
+        analysis: &Analysis,
+        findings: &Findings,
+    ) -> Result<Self, Problem> {
+        let model = &analysis.model;
+        let folder = project::crate_folder(input, model);
+        let inspection = Inspection::of_analysis(input, analysis, findings)?;
+        let summaries = live::summaries(input, model, &folder)?;
+        let since = released::since(input, model)?;
+        Self::assemble(model, &folder, inspection, summaries, since)
+    }
+
     /// `folder` is the model's crate.
     pub fn new(
         input: &InputArguments,

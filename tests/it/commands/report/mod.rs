@@ -103,11 +103,7 @@ fn the_first_page_names_each_fault_and_its_type() {
         ("questions", "crane", "Should apply wait for it?"),
         ("secrets", "locker", "<code>pin</code>"),
         ("waived", "lease", "the office keeps notes"),
-        (
-            "replacing",
-            "boat",
-            "<code>name</code>, because the mapping",
-        ),
+        ("mapped-replacing", "boat", "<code>name</code>"),
     ] {
         let list = concern(&page, key);
         assert_has(list, &[&format!("href=\"#marina_{name}\""), words]);
@@ -141,6 +137,23 @@ fn a_type_has_its_evidence_its_requests_and_the_text_of_the_document() {
         let targets = page.matches(&format!(" id=\"{id}\""));
         assert_eq!(targets.count(), 1, "{id}");
     }
+}
+
+#[test]
+fn a_breaking_change_is_listed_also_for_a_type_that_is_gone() {
+    let project = Project::new(MARINA);
+    let mapping = "version: 7\nprovider: {registry: harbour/marina}\n";
+    project.write("mapping.yaml", mapping);
+    project.release("1.2.0");
+    let changes = "ignore: [crane]\nrules: [{match: 'owner:email', ignore: true}]";
+    project.write("mapping.yaml", &format!("{mapping}{changes}"));
+    let page = page(&project);
+    assert_has(&page, &["Last release: 1.2.0"]);
+    assert_has(
+        concern(&page, "breaking"),
+        &["<code>marina_crane</code>", "<code>email</code>"],
+    );
+    assert_has(sheet(&page, "marina_owner"), &["Breaking: "]);
 }
 
 #[test]
@@ -215,6 +228,9 @@ fn the_page_is_the_same_in_every_folder_and_replaces_only_itself() {
         &["did not write it"],
     );
     assert_eq!(first.read("mapping.yaml"), PLANTED);
+    first.write("live.record.yaml", "format: 99");
+    assert_has(&first.error("report"), &["live.record.yaml"]);
+    first.write("live.record.yaml", RECORD);
     first.write("live.failures.json", "{");
     assert_has(&first.error("report"), &["live.failures.json", "delete it"]);
 }

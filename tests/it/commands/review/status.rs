@@ -158,13 +158,7 @@ fn the_table_has_the_changes_since_the_last_release() {
         project.write("mapping.yaml", &text);
     };
     mapping("ignore: [van]");
-    let system = std::env::consts::OS.replace("macos", "darwin");
-    let processor = std::env::consts::ARCH
-        .replace("x86_64", "amd64")
-        .replace("aarch64", "arm64");
-    project.text(&format!(
-        "package --version 1.2.0 --platform {system}_{processor} --uncompressed"
-    ));
+    project.release("1.2.0");
 
     mapping("resources: {depot: {attributes: {gate: {required: true}}}}");
     let text = project.text("review");
