@@ -21,7 +21,8 @@ pub fn details(attribute: &Attribute) -> Clauses {
     let mut details = Clauses::default();
     for validator in &attribute.validators {
         // The only allowed value of a secret is the secret.
-        if attribute.sensitive && matches!(validator, Validator::OneOf(values) if values.len() == 1) {
+        if attribute.sensitive && matches!(validator, Validator::OneOf(values) if values.len() == 1)
+        {
             details.push("must be one constant (hidden)".to_owned());
             continue;
         }

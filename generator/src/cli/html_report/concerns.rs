@@ -210,13 +210,17 @@ fn change_item(subject: &Subject<'_>, change: &Change) -> Item {
 fn breaking(subject: &Subject<'_>) -> Vec<Item> {
     let changes = subject.status.changes.iter();
     let breaking = changes.filter(|change| change.breaking);
-    breaking.map(|change| change_item(subject, change)).collect()
+    breaking
+        .map(|change| change_item(subject, change))
+        .collect()
 }
 
 fn compatible(subject: &Subject<'_>) -> Vec<Item> {
     let changes = subject.status.changes.iter();
     let compatible = changes.filter(|change| !change.breaking);
-    compatible.map(|change| change_item(subject, change)).collect()
+    compatible
+        .map(|change| change_item(subject, change))
+        .collect()
 }
 
 fn attribute_items(subject: &Subject<'_>, is_wanted: impl Fn(&Attribute) -> bool) -> Vec<Item> {
@@ -236,7 +240,10 @@ fn waived(subject: &Subject<'_>) -> Vec<Item> {
     for waivers in subject.waivers() {
         let first = &waivers[0];
         let text = check_name(&checks_of(waivers), &first.argument);
-        items.push(Item::new(&first.argument, format!("{text}: {}", first.reason)));
+        items.push(Item::new(
+            &first.argument,
+            format!("{text}: {}", first.reason),
+        ));
     }
     items
 }

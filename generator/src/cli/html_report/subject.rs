@@ -117,8 +117,9 @@ impl Subject<'_> {
     /// The waived checks, grouped by their argument and their reason.
     pub fn waivers(&self) -> impl Iterator<Item = &[Waiver]> {
         self.status.live.iter().flat_map(|live| {
-            live.waived
-                .chunk_by(|left, right| left.argument == right.argument && left.reason == right.reason)
+            live.waived.chunk_by(|left, right| {
+                left.argument == right.argument && left.reason == right.reason
+            })
         })
     }
 

@@ -193,7 +193,10 @@ pub fn waivers(subject: &Subject<'_>) -> Table {
     let rows = subject.waivers().map(|waivers| {
         let first = &waivers[0];
         vec![
-            Cell::new(Style::Prose, &check_name(&checks_of(waivers), &first.argument)),
+            Cell::new(
+                Style::Prose,
+                &check_name(&checks_of(waivers), &first.argument),
+            ),
             Cell::new(Style::Prose, &first.reason),
         ]
     });

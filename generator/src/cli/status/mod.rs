@@ -198,10 +198,10 @@ fn or_warn<T: Default>(result: Result<T, Problem>, input: &InputArguments) -> T 
 
 /// The change that renames a type has its old name, and counts for the new one.
 fn concerns(change: &Change, standing: &Standing, model: &Provider) -> bool {
-    let name = change.new_name.as_ref().unwrap_or(&change.name);
+    let name = model.without_prefix(change.new_name.as_ref().unwrap_or(&change.name));
     let kind = match change.kind {
         "resource" => SheetKind::Resource,
-        "data source" if standing.data_sources.contains(name) => return true,
+        "data source" if standing.data_sources.iter().any(|own| own == name) => return true,
         "data source" => SheetKind::DataSource,
         "action" => SheetKind::Action,
         "ephemeral resource" => SheetKind::EphemeralResource,

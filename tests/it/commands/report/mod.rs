@@ -134,8 +134,8 @@ fn a_type_has_its_evidence_its_requests_and_the_text_of_the_document() {
     );
     for link in page.split("href=\"#").skip(1) {
         let id = link.split('"').next().expect("an id");
-        let targets = page.matches(&format!(" id=\"{id}\""));
-        assert_eq!(targets.count(), 1, "{id}");
+        let target = format!(" id=\"{id}\"");
+        assert_eq!(page.matches(&target).count(), 1, "{id}");
     }
 }
 

@@ -1,7 +1,7 @@
 //! Envelopes, expressions and data sources on a resource's sheet, and the sheets of the other types.
 
 use super::edited;
-use crate::commands::{Project, assert_has, elements};
+use crate::commands::{Project, assert_has};
 use serde_json::Value;
 
 pub(super) const KILNS: &str = include_str!("kilns.yaml");
