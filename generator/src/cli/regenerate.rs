@@ -78,7 +78,7 @@ pub fn changes(
         .iter()
         .filter(|one| one.first().breaking)
     {
-        let message = format!("breaking change: {}", entry.sentence());
+        let message = format!("breaking change: {}", entry.short_sentence());
         let (message, accept) = match input.strict {
             true => (
                 Diagnostic::error(Code::BreakingChange, message),

@@ -87,7 +87,9 @@ impl LocalRuntime {
 }
 
 fn fits(runtime: &Path) -> bool {
-    std::fs::read(runtime).is_ok_and(|bytes| Stamp::find(&bytes) == Stamp::own())
+    std::fs::read(runtime).is_ok_and(|bytes| {
+        Stamp::find(&bytes) == Stamp::own() && !super::package::is_truncated(&bytes)
+    })
 }
 
 /// Whether the alias `cargo gen` has started this program. An alias can build only one.

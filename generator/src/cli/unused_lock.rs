@@ -128,7 +128,8 @@ fn is_copy(lock: &Path) -> bool {
 pub fn list(changes: &[Change], limit: usize) -> String {
     let entries = evolve::entries(changes);
     let lines = entries.iter().take(limit);
-    let mut text = String::from_iter(lines.map(|entry| format!("\n  - {}", entry.sentence())));
+    let mut text =
+        String::from_iter(lines.map(|entry| format!("\n  - {}", entry.short_sentence())));
     if entries.len() > limit {
         text += &format!("\n  - and {} more", entries.len() - limit);
     }

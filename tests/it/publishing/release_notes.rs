@@ -147,7 +147,10 @@ fn the_last_release_is_compared_after_the_lock_has_moved_on() {
     );
     let hint = "{width: {rename: size}}";
     let text = diff(&project, "--released", 3);
-    assert_has(&text, &[hint, "needs version 2.0.0"]);
+    assert_has(
+        &text,
+        &[hint, "needs version 2.0.0", "(also in `data.acme_widget`"],
+    );
     assert_eq!(text.matches("was removed").count(), 1, "{text}");
     let markdown = diff(&project, "--released --format markdown", 3);
     assert_has(

@@ -78,6 +78,29 @@ impl Entry<'_> {
         }
     }
 
+    /// Like [`Self::sentence`] for a terminal, without the paths that data sources repeat from their resource.
+    pub fn short_sentence(&self) -> String {
+        let (sources, others): (Vec<&Change>, Vec<&Change>) = self
+            .0
+            .iter()
+            .copied()
+            .partition(|change| change.kind == "data source");
+        let [own] = others[..] else {
+            return self.sentence();
+        };
+        let repeats_it = |change: &&Change| last_name(change) == last_name(own);
+        if sources.is_empty() || own.attribute.is_empty() || !sources.iter().all(repeats_it) {
+            return self.sentence();
+        }
+        let mut names: Vec<&str> = sources.iter().map(|change| change.name.as_str()).collect();
+        names.dedup();
+        format!(
+            "{} (also in `data.{}`)",
+            own.sentence(),
+            names.join("`, `data.")
+        )
+    }
+
     /// What the provider's author can do to avoid it.
     pub fn hints(&self) -> Vec<&str> {
         let mut hints: Vec<&str> = self.0.iter().map(|change| change.hint.as_str()).collect();

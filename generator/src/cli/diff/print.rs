@@ -13,7 +13,7 @@ pub fn text(changes: &[Change]) -> String {
 }
 
 fn line(entry: &Entry<'_>) -> String {
-    let sentence = entry.sentence();
+    let sentence = entry.short_sentence();
     if !entry.first().breaking {
         return format!("compatible  {sentence}\n");
     }
@@ -22,7 +22,7 @@ fn line(entry: &Entry<'_>) -> String {
         entry.advice()
     );
     for hint in entry.hints() {
-        text += &format!("            Or avoid it in the mapping: {hint}\n");
+        text += &format!("            To avoid it: {hint}\n");
     }
     text
 }

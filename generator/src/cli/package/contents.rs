@@ -52,7 +52,9 @@ impl Contents {
             );
             contents.platforms.insert((*platform).to_owned(), files);
         }
-        contents.warn_of_missing_notices("before you publish it, pass `--runtimes` a folder with `gen-runtime-OS_ARCH.NOTICES.txt`");
+        contents.warn_of_missing_notices(
+            "pass `--runtimes` a folder with `gen-runtime-OS_ARCH.NOTICES.txt`",
+        );
         Ok(contents)
     }
 
@@ -98,9 +100,10 @@ impl Contents {
         let has_terms = licences.keys().any(|name| name.starts_with("LICEN"));
         if !has_terms && !release.address.has_host() {
             self.warnings.push(Problem {
-                sentence: "the repository has no LICENSE file, so the OpenTofu Registry will not show the provider's pages"
-                    .to_owned(),
-                help: "add one that it approves, such as MPL-2.0, Apache-2.0 or MIT".to_owned(),
+                sentence:
+                    "the project has no LICENSE file, so the OpenTofu Registry shows no pages"
+                        .to_owned(),
+                help: "add one, such as MPL-2.0, Apache-2.0 or MIT".to_owned(),
             });
         }
         Ok(())
@@ -135,9 +138,7 @@ impl Contents {
         let names = Vec::from_iter(without.map(|(platform, _)| platform.as_str())).join(", ");
         if !names.is_empty() {
             self.warnings.push(Problem {
-                sentence: format!(
-                    "the release lacks the licence notices of the linked crates for {names}"
-                ),
+                sentence: format!("the release lacks the licence notices for {names}"),
                 help: help.to_owned(),
             });
         }

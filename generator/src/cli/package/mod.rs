@@ -30,6 +30,7 @@ mod runtimes;
 mod signature;
 mod versioning;
 
+pub(super) use executable::is_truncated;
 pub(super) use packaged::read_packaged;
 
 use super::arguments::{InputArguments, OF_DOCUMENTS};

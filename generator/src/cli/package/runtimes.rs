@@ -113,10 +113,8 @@ impl Runtimes {
         };
         let is_dynamic = cfg!(all(target_os = "linux", not(target_feature = "crt-static")));
         let dynamic = is_dynamic.then(|| Problem {
-            sentence:
-                "the runtime is linked dynamically, so it needs glibc and does not run on Alpine"
-                    .to_owned(),
-            help: "for a static one, pass `--runtimes`".to_owned(),
+            sentence: "the runtime needs glibc, so it does not run on Alpine".to_owned(),
+            help: "pass `--runtimes` for a static one".to_owned(),
         });
         Vec::from_iter(LocalRuntime::get().note().into_iter().chain(dynamic))
     }

@@ -191,7 +191,15 @@ fn join_project(input: &mut InputArguments, provider: Option<&str>) -> Result<()
     if names.is_some_and(|(own, other)| own != other) {
         return Ok(());
     }
-    if project.manifest.specs.len() > input.spec.len() {
+    if outline.names_documents() {
+        let warning = Problem {
+            sentence: "`--spec` is added to the mapping's `provider.specs`".to_owned(),
+            help:
+                "to compare a new version of one of those, save it in its place, and omit `--spec`"
+                    .to_owned(),
+        };
+        report::message("warning", &warning, input.format);
+    } else if project.manifest.specs.len() > input.spec.len() {
         let warning = Problem {
             sentence: format!(
                 "the project has {} documents, and `--spec` replaces all of them",
