@@ -8,6 +8,11 @@ const LINUX: &str = "--platform linux_amd64";
 #[test]
 fn unreviewed_and_unproven_types_are_named_and_fail_strict() {
     let project = with_runtimes();
+    // An unused operation fails `--strict` too, and must not hide the names.
+    let mut document: serde_json::Value = project.read("api.yaml").parse().expect("JSON");
+    document["paths"]["/ping"] =
+        serde_json::json!({"post": {"responses": {"204": {"description": ""}}}});
+    project.write("api.yaml", &document.to_string());
     let refused = package(&project, "1.0.0 --strict", 1);
     assert_has(
         &refused,

@@ -107,6 +107,7 @@ fn install(arguments: &Arguments, release: &str) -> Result<(), Stop> {
         release,
     };
     let next = request.successor(None)?;
+    next.enforce_strict(input)?;
     let edits = request.edits(&next)?;
     if arguments.locked
         && let Some(problem) = edits.refusal(release)

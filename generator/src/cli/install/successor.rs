@@ -82,12 +82,22 @@ pub struct Successor {
     has_taken_over: bool,
     /// Whether the crate has a copy of the lock.
     is_shared: bool,
+    /// Whether there was no warning, and nothing of the document is left out.
+    is_complete: bool,
 }
 
 impl Successor {
     /// Whether no lock has shaped it.
     pub fn is_fresh(&self) -> bool {
         self.is_first && !self.has_taken_over
+    }
+
+    pub fn enforce_strict(&self, input: &InputArguments) -> Result<(), Stop> {
+        if report::enforce_strict(input, self.is_complete, DONE) == DONE {
+            return Ok(());
+        }
+        report::err(&report::summary(&self.model, usize::MAX));
+        Err(Stop::Reported)
     }
 }
 
@@ -147,10 +157,6 @@ impl Request<'_> {
             regenerate::changes(baseline, &model, old.as_ref(), input, accept)
                 .ok_or(Stop::Reported)?
         };
-        if report::enforce_strict(input, complete, DONE) != DONE {
-            report::err(&report::summary(&model, usize::MAX));
-            return Err(Stop::Reported);
-        }
         Ok(Successor {
             model,
             old_files,
@@ -161,6 +167,7 @@ impl Request<'_> {
             is_first,
             has_taken_over,
             is_shared,
+            is_complete: complete,
         })
     }
 

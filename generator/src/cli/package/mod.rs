@@ -230,6 +230,7 @@ fn package_model(
         inspection,
     )?;
     approval::check(&status, input)?;
+    next.enforce_strict(input)?;
 
     let crates = project::Crates::of(input).find(&model.name);
     let crate_folder = crates.first().map(PathBuf::as_path);

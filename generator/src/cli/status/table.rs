@@ -91,7 +91,7 @@ impl Status {
         if !self.changes.is_empty() {
             let changes = tally(&self.changes);
             lines.push(format!(
-                "The provider block and removed types: {changes} (gen diff)"
+                "The provider block and removed types: {changes} (gen diff --released)"
             ));
         }
         lines.into_iter().map(|line| line + "\n").collect()
