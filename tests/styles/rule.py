@@ -30,10 +30,12 @@ class Adoption(Lifecycle):
         self.expect(stored, expected)
         self.plan("no-op")
         self.step = "update"
-        change = {"size": values["size"] + 1} if values.get("size") else {"mode": "ultra"}
+        change = {"size": stored["size"] + 1} if stored["size"] else {"mode": "ultra"}
         self.configure(configured | change)
         self.terraform("apply", "-auto-approve")
         self.expect(stored, expected | change)
+        state = self.case.state()[f"{self.type}.it"]
+        assert "load" not in state or float(state["load"]) == 100 * CHILDREN / stored["size"], f"the state has the load {state['load']}"
 
     def apply_import(self, values: dict[str, Any], stored: dict[str, Any]) -> None:
         failures = []
