@@ -55,10 +55,6 @@ impl<'r> Causes<'r> {
             .filter(|first| *first != type_name)
     }
 
-    pub fn is_shared(&self, problem: &Problem) -> bool {
-        self.0.contains_key(&Finding::of(problem))
-    }
-
     pub fn has_unverified(&self, path: &str, reason: &str) -> bool {
         self.0.contains_key(&Finding::Unverified(path, reason))
     }

@@ -283,11 +283,13 @@ async fn execute(
         let announce = |line: &str| progress.announce(line);
         let save = |report: &Report, model: &Provider| record.save(report, model);
         let remember = |lines: &[String]| written.iter().try_for_each(|file| file.add(lines));
-        let mut round = Round::default();
-        round.record = record.record.as_ref();
-        round.is_quick = live_arguments.quick;
-        round.budget = live_arguments.budget;
-        round.explores = live_arguments.explore;
+        let mut round = Round {
+            record: record.record.as_ref(),
+            is_quick: live_arguments.quick,
+            budget: live_arguments.budget,
+            explores: live_arguments.explore,
+            ..Round::default()
+        };
         if let Some(written) = &written {
             round.written = &written.earlier;
             round.remember = Some(&remember);

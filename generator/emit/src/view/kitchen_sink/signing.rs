@@ -80,22 +80,23 @@ pub fn extensions(text: &str) -> Extensions {
         sensitive: false,
         description: text.to_owned(),
     };
-    let mut extensions = Extensions::default();
-    extensions.schemes = [("username".to_owned(), digest), ("first".to_owned(), oauth)].into();
-    extensions.literal_braces = [text.to_owned()].into();
-    extensions.safeguards = ["*", "a"]
-        .map(|name| (name.to_owned(), vec!["absence".to_owned()]))
-        .into();
-    extensions.require_credentials = true;
-    extensions.before_request = true;
-    extensions.arguments = [("region".to_owned(), argument)].into();
-    extensions.default_values = [(
-        "map".to_owned(),
-        vec!["sink_pet".to_owned(), "sink_b".to_owned()],
-    )]
-    .into();
-    extensions.cascades = [("sink_pet".to_owned(), cascades(text))].into();
-    extensions
+    Extensions {
+        schemes: [("username".to_owned(), digest), ("first".to_owned(), oauth)].into(),
+        literal_braces: [text.to_owned()].into(),
+        safeguards: ["*", "a"]
+            .map(|name| (name.to_owned(), vec!["absence".to_owned()]))
+            .into(),
+        require_credentials: true,
+        before_request: true,
+        arguments: [("region".to_owned(), argument)].into(),
+        default_values: [(
+            "map".to_owned(),
+            vec!["sink_pet".to_owned(), "sink_b".to_owned()],
+        )]
+        .into(),
+        cascades: [("sink_pet".to_owned(), cascades(text))].into(),
+        ..Extensions::default()
+    }
 }
 
 fn cascades(text: &str) -> Cascades {

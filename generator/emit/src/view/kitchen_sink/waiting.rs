@@ -40,8 +40,10 @@ pub fn waiting(text: &str) -> Waiting {
 }
 
 pub fn poll(text: &str) -> Poll {
-    let mut poll = Poll::default();
-    poll.path = format!("/{text}");
+    let mut poll = Poll {
+        path: format!("/{text}"),
+        ..Poll::default()
+    };
     for arguments in [&mut poll.query, &mut poll.headers] {
         arguments.insert(text.to_owned(), Argument::Constant(text.to_owned()));
     }
