@@ -186,10 +186,13 @@ fn run(
     };
     let mention = |warning: &Diagnostic| {
         let is_known = are_flaws_known && flaws::is_flaw(warning, inputs.mapping);
-        let is_seen = |locked: &Provider| Warnings::is_seen(warning, locked, &model);
+        let is_seen = match lock.previous() {
+            Some(locked) => Warnings::is_seen(warning, locked, &model),
+            None => are_flaws_known && Warnings::is_in_overview(warning),
+        };
         if is_known || ignored.contains(warning) {
             Mention::None
-        } else if lock.previous().is_some_and(is_seen) {
+        } else if is_seen {
             Mention::OneLine
         } else {
             Mention::Whole

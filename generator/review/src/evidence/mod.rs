@@ -56,6 +56,8 @@ pub struct Document<'a> {
     uses: Vec<Use<'a>>,
     /// How many operations have each parameter.
     parameter_counts: HashMap<&'a str, usize>,
+    /// How many responses have each `$ref`.
+    response_counts: OnceCell<HashMap<String, usize>>,
     surroundings: OnceCell<surroundings::Surroundings>,
 }
 
@@ -116,6 +118,7 @@ impl<'a> Document<'a> {
             index,
             uses: Vec::new(),
             parameter_counts,
+            response_counts: OnceCell::new(),
             surroundings: OnceCell::new(),
         };
         for managed in Managed::all(model) {
@@ -154,6 +157,21 @@ impl<'a> Document<'a> {
         const FEWEST: usize = 12;
         let count = self.parameter_counts.get(parameter).copied().unwrap_or(0);
         count >= FEWEST && 2 * count > self.api.operations.len()
+    }
+
+    /// Whether so many operations refer to the response at `position` that it says nothing about one of them.
+    fn is_common_response(&self, position: &Position) -> bool {
+        const FEWEST: usize = 12;
+        let file = self.api.sources.file(position.file);
+        let Some(response) = file.at(&position.pointer) else {
+            return false;
+        };
+        let counts = self
+            .response_counts
+            .get_or_init(|| response_counts(self.api));
+        counts
+            .get(text_of(response, "$ref"))
+            .is_some_and(|count| *count >= FEWEST)
     }
 
     /// The node at `position`, after a `$ref` within its file.
@@ -270,6 +288,28 @@ impl<'a> Document<'a> {
         );
         (!names.is_empty()).then(|| Row::new(Label::Dropped, "", &text))
     }
+}
+
+fn response_counts(api: &Api) -> HashMap<String, usize> {
+    let operations = api.operations.iter();
+    let files: BTreeSet<usize> = operations
+        .map(|operation| operation.position.file)
+        .collect();
+    let mut counts = HashMap::new();
+    for number in files {
+        let file = api.sources.file(number);
+        let operations = values(file.tree.get("paths")).flat_map(|item| values(Some(item)));
+        let responses = operations.flat_map(|operation| values(operation.get("responses")));
+        for target in responses.filter_map(|response| response.get("$ref")?.as_str()) {
+            *counts.entry(target.to_owned()).or_default() += 1;
+        }
+    }
+    counts
+}
+
+fn values(object: Option<&Tree>) -> impl Iterator<Item = &Tree> {
+    let members = object.into_iter().flat_map(Tree::members);
+    members.map(|(_, value)| value)
 }
 
 fn text_of<'t>(node: &'t Tree, key: &str) -> &'t str {

@@ -243,7 +243,9 @@ pub fn add_responses(document: &Document<'_>, operation: &Operation, row: &mut R
         let text = description(&responses.child(&status));
         let words = text.split_whitespace().count();
         let is_conflict = ["409", "412", "423"].contains(&status.as_str()) && words > 2;
-        let says_little = words < FEWEST_WORDS && text.is_ascii() && !is_conflict;
+        let is_short = words < FEWEST_WORDS && text.is_ascii();
+        let is_general = is_short || document.is_common_response(&responses.child(&status));
+        let says_little = is_general && !is_conflict;
         row.add_quote(Quote::prose(
             &word(&status),
             &text,

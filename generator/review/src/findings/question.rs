@@ -84,9 +84,9 @@ impl Question {
         let name = model.entry_of(type_name);
         let message = match &finding.why_orphaned {
             Some(cause) if finding.repairs.is_empty() => format!(
-                "`{name}` is probably no resource: the provider cannot find it after a create. {cause}. To drop it: `ignore: [{name}]`"
+                "it is probably no resource: the provider cannot find it after a create. {cause}. To drop it: `ignore: [{name}]`"
             ),
-            Some(cause) => format!("a new `{name}` may be orphaned: {cause}"),
+            Some(cause) => format!("a new object may be orphaned: {cause}"),
             None => finding.message,
         };
         Self {

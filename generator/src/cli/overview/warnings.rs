@@ -3,7 +3,7 @@
 
 use crate::cli::arguments::{Format, InputArguments};
 use crate::cli::report;
-use crate::diagnostic::{Diagnostic, Severity, Sink};
+use crate::diagnostic::{Code, Diagnostic, Severity, Sink};
 use crate::model::Provider;
 use crate::report::one_line;
 use crate::source::Sources;
@@ -85,6 +85,11 @@ impl Warnings {
                 true => has_same_types(),
                 false => warning.subjects.iter().all(is_known),
             }
+    }
+
+    /// Whether it is about a limit of a resource, which `gen init` lists among the decisions.
+    pub fn is_in_overview(warning: &Diagnostic) -> bool {
+        matches!(warning.code, Code::NoDelete | Code::NoRead | Code::IdUntold)
     }
 
     /// Whether the document has no other flaws than when `locked` was written, as far as the models show.

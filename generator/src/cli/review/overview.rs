@@ -70,14 +70,19 @@ impl Overview<'_> {
         line.unwrap_or_default()
     }
 
-    /// The sheet of the riskiest type that needs a reviewer, or else the live test, or else the release.
+    /// The test of a failed type, or else the sheet of the riskiest one that needs a reviewer, the live test, or the release.
     fn next(&self) -> String {
         let options = options(self.input);
         let ranked = self.status.ranked(&self.sheet.risks());
         let open = ranked
             .iter()
             .find(|status| status.is_unreviewed() || !status.questions.is_empty());
-        if let Some(status) = open {
+        if let Some(failed) = ranked.iter().find(|status| status.has_failed()) {
+            format!(
+                "Next: gen test {} --live URL --record{options}\n",
+                failed.name
+            )
+        } else if let Some(status) = open {
             format!("Next: gen review {}{options}\n", status.name)
         } else if ranked.iter().any(|status| status.needs_test()) {
             format!("Next: gen test --live URL --record{options}\n")

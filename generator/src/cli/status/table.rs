@@ -42,16 +42,14 @@ impl Status {
         self.table_with_risks(&[])
     }
 
-    /// The types in the order of `risks`, and then the others.
+    /// The types that have failed come first, then those of `risks` in their order.
     pub fn ranked(&self, risks: &[Risks]) -> Vec<&TypeStatus> {
         let names = risks.iter().map(|risks| risks.type_name.as_str());
         let ranks: BTreeMap<&str, usize> = names.zip(0..).collect();
         let mut types: Vec<&TypeStatus> = self.types.iter().collect();
         types.sort_by_key(|status| {
-            ranks
-                .get(status.address.as_str())
-                .copied()
-                .unwrap_or(usize::MAX)
+            let rank = ranks.get(status.address.as_str()).copied();
+            (!status.has_failed(), rank.unwrap_or(usize::MAX))
         });
         types
     }

@@ -44,6 +44,24 @@ fn a_response_example_is_shown_only_where_it_differs_from_the_request() {
 }
 
 #[test]
+fn a_response_that_many_operations_share_is_only_in_a_full_sheet() {
+    const TEXT: &str = "The request names something that this account does not have.";
+    const MISSING: &str = "'404': {$ref: '#/components/responses/Missing'}";
+    let sheets = |others: usize| {
+        let path = |number| format!("  /other{number}: {{get: {{responses: {{{MISSING}}}}}}}\n");
+        let paths: String = (0..others).map(path).collect();
+        let components =
+            format!("{paths}components:\n  responses: {{Missing: {{description: {TEXT}}}}}\n");
+        let document = edited(OVENS, "components:\n", &components);
+        let deleted = format!("delete: {{responses: {{{MISSING}, ");
+        let project = Project::new(&edited(&document, "delete: {responses: {", &deleted));
+        ["review oven", "review oven --full"].map(|words| project.text(words).contains(TEXT))
+    };
+    assert_eq!(sheets(1), [true, true]);
+    assert_eq!(sheets(20), [false, true]);
+}
+
+#[test]
 fn a_flag_that_users_set_is_no_status_to_wait_for() {
     const RISK: &str = "apply does not wait for";
     let risks = |property: &str| {

@@ -38,7 +38,10 @@ fn the_review_opens_on_the_table_and_then_the_questions() {
     let order = ["\ndepot ", "\nvan ", "\nquestion depot: ", "\n== provider"];
     let positions = order.map(|part| text.find(part).expect(&text));
     assert!(positions.is_sorted(), "{text}");
-    assert!(text.ends_with("Next: gen review depot\n"), "{text}");
+    assert!(
+        text.ends_with("Next: gen review depot --spec openapi.yaml\n"),
+        "{text}"
+    );
 }
 
 #[test]
@@ -105,8 +108,10 @@ fn a_recorded_failure_is_waived_only_with_a_reason() {
     ] {
         assert_eq!(live(overrides), expected, "{overrides}");
     }
+    project.write("overrides.yaml", "{}");
     let text = project.text("review");
     assert_eq!(cells(&text, "van")[2..4], ["stale", "1"]);
+    assert_has(&text, &["Next: gen test depot --live URL --record"]);
 }
 
 #[test]
