@@ -19,6 +19,11 @@ pub fn run(context: &Context, fixer: &mut Fixer, log: &Log) -> Result<(), String
         if let Observed::Search(entries) = observed
             && let Some(create) = search::outdated_create(context, fixer, resource, entries)
         {
+            // Inference has found the operations since, and the later events still apply.
+            if fixer.analysis.model.resources.contains_key(resource) && !fixer.is_assumed(resource)
+            {
+                continue;
+            }
             outdated.insert(resource);
             if !log.has_trials() {
                 let reason = "this version searches other operations than the log has; run `--fix` on a server again";

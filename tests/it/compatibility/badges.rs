@@ -4,11 +4,15 @@ use super::{copy, frozen, gen_in};
 use std::fs;
 
 #[test]
-fn a_replay_gives_what_that_of_the_release_gave() {
+fn a_replay_reads_the_log_and_applies_todays_rules() {
     for (word, code, printed) in [
         ("awards", 0, "0 mapping fixes were replayed from the log"),
         ("mint", 0, "POST /badges/mint has created an object"),
-        ("stamps", 1, "POST /badges/stamps: no read has worked"),
+        (
+            "stamps",
+            1,
+            "POST /badges/stamps: this version searches other",
+        ),
     ] {
         let folder = tempfile::tempdir().expect("a folder");
         copy(&frozen("badges").join(word), folder.path());

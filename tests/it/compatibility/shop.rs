@@ -78,10 +78,13 @@ fn a_replay_of_the_log_writes_the_mapping_of_its_run() {
             "test --spec openapi.yaml --fix --replay log.json",
         );
         let written = std::fs::read_to_string(folder.path().join("mapping.yaml"));
-        assert_eq!(
-            written.expect("a mapping"),
-            read(&format!("shop/{release}/mapping.yaml"))
-        );
+        // Today's rules only suggest the `refresh: list` that the run of format 1 wrote.
+        let stored = read(&format!("shop/{release}/mapping.yaml"));
+        let expected: String = stored
+            .split_inclusive('\n')
+            .filter(|line| format > 1 || !line.contains("refresh: list"))
+            .collect();
+        assert_eq!(written.expect("a mapping"), expected);
     }
 }
 

@@ -96,13 +96,9 @@ fn a_constant_is_preferred_to_a_reset_unless_it_follows_another_argument() {
         let van = fixed(&shop, "--overrides overrides.yaml");
         assert_eq!(van["attributes"]["finish"], expected);
 
-        // Without a sample, no removal can show that the server chooses again.
+        // Without a sample, nothing shows that the server keeps a removed value, so the provider still sends the removal.
         shop.project.write("mapping.yaml", "version: 4\n");
-        let default = if follows_admin { "server" } else { "matt" };
-        assert_eq!(
-            fixed(&shop, "")["attributes"]["finish"],
-            json!({"default": default})
-        );
+        assert_eq!(fixed(&shop, "")["attributes"]["finish"], expected);
     }
 }
 

@@ -157,6 +157,12 @@ fn the_defaults_of_an_object_that_only_links_others_are_found() {
         "top_shelf: {LINK}, low_shelf: {LINK}, weight: {{type: integer}}, lanes: {{type: string}}"
     );
     let shop = vans(&properties, &[], |call| {
+        for name in ["top_shelf", "low_shelf"] {
+            let id = call.body[name]["id"].to_string().replace('"', "");
+            if id != "null" && !call.objects.contains_key(&format!("/shelves/{id}")) {
+                return (400, json!({name: ["no such shelf"]}));
+            }
+        }
         for (name, default) in [("weight", json!(100)), ("lanes", json!("1-4"))] {
             match call.body.get(name) {
                 None if (call.method, call.path) == ("POST", "/vans") => call.body[name] = default,
