@@ -21,6 +21,11 @@
 //! The *token* is a few random letters that identify the run. A *marker* is the token and three more letters; it is put
 //! into the values of one object. The *journal* lists the objects that the run has created. `fix/mod.rs` defines *raw
 //! request*, *check*, *test value* and *trial*.
+//!
+//! A run goes from cheap evidence to dear. After the creates, a *screening* lifecycle checks many arguments in each
+//! request, and the experiment and the search look only at its suspects. Referenced objects pass from one test to the
+//! next. A failure that needs several arguments, or a parent with its child, fails the type but counts in no trial,
+//! because a short lifecycle cannot repeat it.
 
 mod body;
 mod context;

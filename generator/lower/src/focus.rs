@@ -3,6 +3,9 @@
 //! The resources are lowered alone, to learn which operations are near them. Then all passes run on their *vicinity*: the
 //! types that use those operations, or that they may refer to. If that gives an error, the caller lowers everything, so
 //! errors never depend on it.
+//!
+//! `lower/assembly/vicinity.rs` chooses those types. A sheet that looks at another type must name its operations in
+//! `near_operations` of `gen-review`.
 
 use crate::diagnostic::Sink;
 use crate::lower::{self, Part, Proposed, Vicinity};

@@ -16,6 +16,29 @@
 //! | What do `gen explain`, `gen coverage` and `gen review` get? | `report`, `for_review` |
 //! | How does a command about one resource spare the others? | `focus` |
 //! | Which diagnostics has the mapping dismissed? | `warned` |
+//!
+//! The generator uses these terms beside those of the manual:
+//!
+//! | Term | Meaning | Example |
+//! | --- | --- | --- |
+//! | Lowering | Turning operations and schemas into the model | `POST /pets` and the schema `Pet` become the resource `pet` |
+//! | Proposal | The operations that inference groups as one possible resource or data source | `POST /pets` with `GET` and `DELETE /pets/{id}` |
+//! | Entry | The mapping's settings for one type or attribute | `pet: {skip: [update]}` under `resources` |
+//! | Subject | In lowering, a proposal with its entry. In the audit, a finished resource with its operations | `pet`, while its phases run |
+//! | Field | One value with its location and schema in each body. It becomes an attribute | `ownerId` in requests and `owner.id` in responses |
+//! | Side | One of those bodies | The update's request |
+//! | Occurrence | A field on one side | `owner.id` in the read's response |
+//! | Wire | The API's name, location or encoding of a value | `ownerId` for `owner_id`; `1` for `true` |
+//! | Address | An attribute's dotted path | `metadata.name` |
+//! | Key | The attribute that distinguishes an object from the others of its parent | `id` in `/piers/{pier}/boats/{id}` |
+//! | Origin | Where a placeholder's value comes from | The key, a parent, an argument |
+//! | Reason | A rule's id and sentence, which the model stores with a decision | `removal.resets`: removing it lets the server choose the value again |
+//! | Fact | A reason that later code depends on | `Fact::ServerOwned` |
+//! | Topic | The first part of a rule's id | `removal` in `removal.resets` |
+//! | Pinned | The names and shapes that the lock keeps | `pet` stays, although inference now names it `animal` |
+//! | Noise | A computed attribute that is of no use in Terraform | `href` |
+//! | Tag | A property that says what an object is | `"type": "pet"` |
+//! | Receipt | A response that has only a task's id | `{"taskId": 7}` |
 
 mod audit;
 pub mod check;

@@ -1,4 +1,7 @@
 //! One row of a sheet: a statement of `gen`, and the document's text beside it.
+//!
+//! Its whole text goes into the JSON and the record. Its columns and its shorter notes (`Cells`, `Clause`) are only for
+//! printing, so they may change freely.
 
 use crate::clause::Clause;
 use crate::if_removed::IfRemoved;

@@ -14,6 +14,9 @@
 //! | What differs on a real server, and what cleans up there? | `live`, `sweep` |
 //! | How does `gen test` run a crate's hooks? | `hook_process` |
 //! | What is the result? | `outcome`, `report` |
+//!
+//! A failure on the mock is judged by its origin. `origin` traces an invalid value to a response or to the mapping, and
+//! `amend` replaces a generated value and repeats the test. Whatever is left is the provider's.
 #![deny(missing_docs)]
 
 mod amend;

@@ -40,6 +40,8 @@
 //! | Test object | The object that the test has created and works on |
 //! | Check | One step for one argument, such as the removal of `motto`, or for the whole object. A `Key` names it, and a `Cell` holds its result |
 //! | Trial | A lifecycle, run with or without a fix |
+//!
+//! `scope` makes the one list of operations that `--dry-run` prints and `server/permitted.rs` enforces.
 
 pub(crate) mod derive;
 pub(crate) mod experiment;

@@ -9,6 +9,9 @@
 //! | Are imports, identities and state upgrades valid? | `state` |
 //! | Are actions and ephemeral resources valid? | `action` |
 //! | How is a violation reported, and where? | `findings`, `located` |
+//!
+//! It cannot see the document. So lowering asks `fit/paths.rs`, and drafts no resource with a property path that the
+//! document lacks.
 
 mod action;
 mod attribute;

@@ -35,6 +35,23 @@
 //! | To which types does a delete cascade? | `cascades` |
 //! | What do only the registry pages need? | `pages` |
 //! | How do these make up the provider? | `assembly` |
+//!
+//! These mechanisms lie deeper, or span folders:
+//!
+//! | Mechanism | Home |
+//! | --- | --- |
+//! | `from`, `to` and `undocumented`, which edit the inferred field | `attribute/placement/` |
+//! | Trial lowerings, and what each isolates | `context/trial.rs`. The review tries lines on a finished model with `lower_amended` |
+//! | Which attribute fills a path parameter | `identity/origins.rs`, after the mapping's placeholder and the lock. `check/origin.rs` rejects a key in another object's place |
+//! | Guesses from names that change requests | `resource/guesses.rs`. The runtime reads only the attribute's flags |
+//! | The safeguards of each type | `provider/safeguards.rs` |
+//! | A login's steps, inputs and outputs | `provider/authentication/mapped/login/`, which turns every short form into templates |
+//! | The attributes of parameters | `operation/arguments.rs` |
+//! | The names of an enum's values | `attribute/documented_names.rs` reads the document's, `overrides/value_names.rs` applies a table, and `locked/value_names.rs` asks the lock |
+//! | What a page says beside a description, and which descriptions it omits | `attribute/page_facts.rs`, `schema/shared_descriptions.rs`. `pages/categories.rs` keeps the lock's categories |
+//! | Which members of a new element a plan leaves out | `resource/null_members.rs`, after the lock, which keeps it |
+//! | Objects that have a delete and are still no resource | `assembly/candidates/`, which offers an entry that it has lowered on trial |
+//! | Write-only twins, and the rules between arguments | `assembly/`, last |
 
 mod assembly;
 pub(crate) mod attribute;

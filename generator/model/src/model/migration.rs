@@ -6,6 +6,8 @@
 //! | Is from 0.1.7 | The safeguards that this release chose by the mapping's version |
 //! | May be from before digests, as up to 0.1.1 | Unknown digests, under which no mapping key counts as edited |
 //! | Has a mapping version before 7 | Its provider arguments marked as kept, since other rules have chosen them |
+//!
+//! A stored `mapping_version` selects only this migration, and the note of `evolve/first_contact.rs` in `gen-lower`.
 
 use super::data::EntryDigests;
 use super::{BehavesAs, Fact, HookPoints, Provider, Reason};

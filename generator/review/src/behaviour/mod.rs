@@ -5,6 +5,8 @@
 //! attribute. `canonical`, `expression` and `table` give equal behaviour one spelling, and `recorded` and `fields` prepare it for the record.
 //!
 //! Records store the result, so a change of a name or a spelling in this folder makes them stale.
+//!
+//! A field that older records lack is compared only with a record that has it (`RECENT_FIELDS`).
 
 mod attributes;
 mod canonical;

@@ -13,6 +13,11 @@
 //! | What may be wrong with the provider's credentials? | `provider`, `prefix` |
 //! | Which repairs work, and how are they spelled? | `repairs`, `lines` |
 //! | Which questions are open, for a command that generates? | `open` |
+//!
+//! A repair is offered only if its question is gone after lowering with it.
+//!
+//! A mapping line is checked twice. `checks/effects.rs` and `stated_requests` ask where the finished model breaks its
+//! promise. `gen set` also compares the sample requests before and after it, which shows the effects that no check knows.
 
 mod checks;
 mod diagnostics;

@@ -10,6 +10,9 @@
 //! | Which files stay out of Git, and which does a review fold? | `git_files` |
 //! | Where are earlier generations? | `crates`, `locks` |
 //! | Which lock does a command use? | `choice`; `shared` for the copies of the crate and of an install |
+//!
+//! `gen package` continues the same lock, through `install/successor.rs`. The record of the last release, in `released/`,
+//! has its own copy of the model, so it never depends on the lock.
 
 mod choice;
 mod crates;

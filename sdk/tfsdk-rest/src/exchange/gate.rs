@@ -1,5 +1,13 @@
 //! The gate that every body passes before it is sent, also that of an element. It supplies the values that go back
 //! unconverted, stops a conversion that would lose one, drops masks, hides the converted forms of secrets, and tells the ledger which secrets the body has.
+//!
+//! | When | File | Job |
+//! | --- | --- | --- |
+//! | Before the expressions | `hooks/stored.rs` | Picks the values that go back unconverted |
+//! | After them | `hooks/restore/` | Compares the read with `to(from(read))`, and puts back what the `from` hides from the state |
+//! | After them | `exchange/conversion_losses.rs` | Stops the request if a hidden part cannot go back, or if nothing shows in which form a value with only a `to` must be sent |
+//! | After them | `wire/request/mask_filter.rs` | Drops the masks, such as `****`, that the read had in place of secrets. `write/check/` then stops the request if that erases one |
+//! | For each secret | `hooks/secrets.rs` | Builds the request again without it, which shows whether the request has the secret, and in which form |
 
 use super::Exchange;
 use crate::declaration::{Body, Method, Operation};

@@ -32,6 +32,9 @@
 //! The lock has no copy of the old document, so every check asks the current one. A type that equals its locked form skips
 //! the merge. A merge that fails [`crate::check`] gives way to inference. `evolve::offers` reports what `--update` would
 //! change.
+//!
+//! The provider block has no merge: `provider/server.rs` and `provider/authentication/keeping.rs` keep its endpoint and
+//! credentials, and `provider/connection.rs` whether it has `ca_certificate`.
 
 pub mod api_changes;
 mod attribute;

@@ -14,6 +14,8 @@
 //! | Does another type fit as well? | `namesakes` |
 //! | What follows from all that evidence? | `inferred` |
 //! | Which types must be lowered to know the references of a few? | `mentions` |
+//!
+//! Pages, both tests, `gen import` and cascades all read the result.
 
 mod distant;
 mod inferred;

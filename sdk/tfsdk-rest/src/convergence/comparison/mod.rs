@@ -35,6 +35,9 @@
 //! | Has a removed value stayed? | `unapplied` |
 //! | What does the memory have? | `recall` |
 //! | What does a write add to it? | `learn` for rewrites, `defaults` for unconfigured arguments |
+//!
+//! A new rule about drift belongs here. The live test checks each outcome itself, so its observer (`inspects_outcomes`)
+//! gets warnings where users get errors.
 
 mod carried;
 mod defaults;

@@ -10,6 +10,9 @@
 //! ```
 //!
 //! An output's *parent* is the object that has it: the resource, a nested object, or each element of a collection.
+//!
+//! Everywhere but in the plan, such an output is volatile. `resource/state/outdated_outputs.rs` fails an update that has
+//! changed it against the plan.
 
 use crate::declaration::{Attribute, Kind, Resource};
 use crate::value::{collection, elements, member, put};

@@ -10,6 +10,8 @@
 //! | Is the response to a poll the task, or its result? | `response` |
 //! | When do the polls of a task end? | `track` |
 //! | Which mapping line would settle an unknown outcome? | `advice` |
+//!
+//! A task and an object's own status are read by one table, in `tfsdk_conventions::status`.
 
 mod advice;
 pub(crate) mod find;

@@ -10,6 +10,9 @@
 //! | --- | --- |
 //! | Which argument has the server named? | `arguments` |
 //! | Which parent in the request's path may be missing? | `parents` |
+//!
+//! `wire/message/` finds the paths in a response. In `tfsdk`, `proto6/source_lines.rs` cuts each path to what Terraform can
+//! find in the source, and the detail keeps the whole path.
 
 mod arguments;
 mod parents;

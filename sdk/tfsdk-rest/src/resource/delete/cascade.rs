@@ -7,6 +7,8 @@
 //! | Was destroyed in this run, or its own read shows it gone or moved | No: the list lags |
 //! | Was there at the end of the parent's create | No: the server has created it with the parent |
 //! | The list cannot be read to its end | Yes |
+//!
+//! `force_destroy` is no attribute of the model: `resource/wrappers/force_destroy.rs` adds it, and only the delete sees it.
 
 use super::children::Children;
 use crate::declaration::{Cascade, Resource};

@@ -37,6 +37,13 @@
 //! | Which advice fits a refused change of the variant, or a refused delete? | `refusals` |
 //! | How does every write end? | `acceptance` |
 //! | Is a secret in its response new? | `renewed_secrets` |
+//!
+//! The decision gives each attribute an effect: set, remove, keep or leave. Every body is one `View` of it: all values,
+//! the changed attributes, or a merge patch. A new kind of body picks a view, and adds no rule about values.
+//!
+//! `Exchange::adapt` logs each adaptation, and `adaptations.md` lists them. An attempt omits only a property that the
+//! rejection names, with evidence that nothing is erased (`exchange/pre_read/omission.rs`). A write that the provider
+//! declines to send is a `Stop`: the observer learns its kind, and the sweeps limit the share of steps that end so.
 
 pub(crate) mod acceptance;
 pub(crate) mod attempts;

@@ -8,6 +8,9 @@
 //! `respell` gives one object the spelling of another wherever their forms agree, so that the ordinary comparison finds no
 //! difference there. A value has no form while a part of it is unknown, or if the expression fails. It is then compared as
 //! if there were no expression.
+//!
+//! For a scalar, this is also the framework's semantic equality. A form of several values keeps the prior spelling only
+//! in a plan without changes (`resource/plan/canonical_forms.rs`), because one of them may be unknown.
 
 mod group;
 mod program;
