@@ -144,7 +144,7 @@ components:
       properties:
         id: {type: string, readOnly: true}
         pier_id: {type: string, description: The pier.}
-        label: {type: string, maxLength: 8, description: The number that is painted on the pier.}
+        label: {type: string, description: The number that is painted on the pier.}
         length: {type: number, minimum: 0, description: The longest boat that fits. It is measured in metres.}
     Owner:
       type: object
