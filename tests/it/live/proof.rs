@@ -262,7 +262,8 @@ fn a_fault_without_a_remedy_is_one_entry_with_its_evidence() {
     });
     let text = printed(&shop.project.output("shelf --yes", 1));
     for part in [
-        "shop_shelf  remove    failed\n",
+        "  update  remove  ",
+        "  ok      FAIL    ",
         "remove: not-removed: `description` was removed",
         "request:  PATCH /shelves/",
         "description  null  \"second description ",

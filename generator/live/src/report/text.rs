@@ -159,34 +159,44 @@ impl Report {
         text
     }
 
-    /// One row for each type, with its failed steps, or with `verbose` with the result of each step.
+    /// One row for each type, with the result of each step. Without `verbose`, a step that no row has run has no column.
     fn table(&self, verbose: bool) -> String {
         let has_passed_rows = verbose || self.resources.len() <= MOST_ROWS;
-        let has_failures = self.count(Status::Failed) > 0;
-        let mut titles = vec!["resource".to_owned()];
-        if verbose {
-            titles.extend(Step::ALL.map(|step| step.to_string()));
-        } else if has_failures {
-            titles.push("failures".to_owned());
+        let has_row = |resource: &ResourceReport| {
+            let is_plain_pass = resource.verdict == Status::Passed && resource.waived_checks() == 0;
+            !resource.needs_crate.resource && (has_passed_rows || !is_plain_pass)
+        };
+        let resources = self.resources.iter();
+        let shown: Vec<_> = resources
+            .filter(|(_, resource)| has_row(resource))
+            .collect();
+        if shown.is_empty() {
+            return String::new();
         }
+        let has_run = |step: &Step| {
+            let mut verdicts = shown
+                .iter()
+                .filter_map(|(_, resource)| resource.steps.get(step));
+            verdicts.any(|verdict| !matches!(verdict, Verdict::NotApplicable(_)))
+        };
+        let steps: Vec<Step> = Step::ALL
+            .into_iter()
+            .filter(|step| verbose || has_run(step))
+            .collect();
+
+        let mut titles = vec!["resource".to_owned()];
+        titles.extend(steps.iter().map(Step::to_string));
         titles.push("verdict".to_owned());
         let mut rows = vec![titles];
-        for (name, resource) in &self.resources {
-            let is_plain_pass = resource.verdict == Status::Passed && resource.waived_checks() == 0;
-            if resource.needs_crate.resource || (is_plain_pass && !has_passed_rows) {
-                continue;
-            }
+        for (name, resource) in shown {
             let mut row = vec![name.clone()];
-            if verbose {
-                row.extend(Step::ALL.map(|step| resource.step_result(step).to_owned()));
-            } else if has_failures {
-                row.push(resource.failed_steps().unwrap_or_else(|| "-".to_owned()));
-            }
+            row.extend(
+                steps
+                    .iter()
+                    .map(|step| resource.step_result(*step).to_owned()),
+            );
             row.push(resource.verdict_text());
             rows.push(row);
-        }
-        if rows.len() == 1 {
-            return String::new();
         }
         table(&rows).join("\n") + "\n"
     }
