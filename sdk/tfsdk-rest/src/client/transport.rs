@@ -27,8 +27,16 @@ impl AsReqwest for reqwest::Client {
 }
 
 pub(crate) fn build(endpoint: &Endpoint, settings: &Settings) -> Result<HttpClient, Failure> {
+    build_through(proxy(endpoint), endpoint, settings)
+}
+
+pub(super) fn build_through(
+    proxy: Option<Proxy>,
+    endpoint: &Endpoint,
+    settings: &Settings,
+) -> Result<HttpClient, Failure> {
     let mut builder = reqwest::Client::builder()
-        .tls_backend_preconfigured(tls_config(endpoint, settings)?)
+        .tls_backend_preconfigured(tls_config(endpoint, proxy.as_ref(), settings)?)
         .user_agent(&settings.user_agent)
         .redirect(reqwest::redirect::Policy::none())
         .referer(false)
@@ -37,7 +45,7 @@ pub(crate) fn build(endpoint: &Endpoint, settings: &Settings) -> Result<HttpClie
         .connect_timeout(settings.limits.connect)
         .timeout(settings.limits.request)
         .no_proxy();
-    if let Some(proxy) = proxy(endpoint).and_then(|proxy| reqwest::Proxy::all(proxy.url).ok()) {
+    if let Some(proxy) = proxy.and_then(|proxy| reqwest::Proxy::all(proxy.url).ok()) {
         builder = builder.proxy(proxy);
     }
     #[cfg(unix)]
@@ -62,7 +70,11 @@ pub(super) fn proxy(endpoint: &Endpoint) -> Option<Proxy> {
 }
 
 /// Loads the system's CA certificates only for an `https` endpoint or proxy: a small container that uses plain `http` may have none.
-fn tls_config(endpoint: &Endpoint, settings: &Settings) -> Result<ClientConfig, Failure> {
+fn tls_config(
+    endpoint: &Endpoint,
+    proxy: Option<&Proxy>,
+    settings: &Settings,
+) -> Result<ClientConfig, Failure> {
     let connections = settings.connections.as_ref().map_err(Failure::clone)?;
     let certificates = &connections.certificates;
     let wrong = |error: rustls::Error| {
@@ -77,7 +89,7 @@ fn tls_config(endpoint: &Endpoint, settings: &Settings) -> Result<ClientConfig, 
         config.alpn_protocols = vec![b"h2".to_vec(), b"http/1.1".to_vec()];
         return Ok(config);
     }
-    if proxy(endpoint).is_some_and(|proxy| proxy.url.scheme() == "https") {
+    if proxy.is_some_and(|proxy| proxy.url.scheme() == "https") {
         return certificates.tls_config().map_err(wrong);
     }
     let provider = Arc::new(crypto_provider());

@@ -2,7 +2,7 @@
 
 use super::*;
 use crate::client::endpoint::Endpoint;
-use crate::client::{Client, Limits, Settings};
+use crate::client::{Client, Limits, Settings, transport};
 use crate::declaration::{Operation, connection, get};
 use crate::wire::request::{Request, Source};
 use base64::Engine;
@@ -89,10 +89,9 @@ fn pem(what: &str, der: &[u8]) -> String {
     format!("-----BEGIN {what}-----\n{text}\n-----END {what}-----\n")
 }
 
-/// What a call says.
-async fn called(server: &Server, given: &[(&'static str, Value)]) -> String {
+fn settings(server: &Server, given: &[(&'static str, Value)]) -> Settings {
     let connections = connections(&ALL, &Value::object(given.iter().cloned()), &nothing);
-    let client = Client::new(Settings {
+    Settings {
         retry_texts: Vec::new(),
         limit: Default::default(),
         endpoint: Ok(Endpoint::parse("endpoint", &server.address, "The test").unwrap()),
@@ -106,7 +105,12 @@ async fn called(server: &Server, given: &[(&'static str, Value)]) -> String {
             pause: Duration::from_millis(1),
             ..Limits::default()
         },
-    });
+    }
+}
+
+/// What a call says.
+async fn called(server: &Server, given: &[(&'static str, Value)]) -> String {
+    let client = Client::new(settings(server, given));
     static READ: Operation = get("/");
     let source = Source {
         attributes: &[],
@@ -211,4 +215,21 @@ fn headers_come_from_the_block_or_the_environment() {
     assert_eq!(found.headers["x-c"], "Zoë");
     assert_eq!(found.headers.len(), 1);
     assert!(found.headers["x-c"].is_sensitive());
+}
+
+#[tokio::test]
+async fn a_proxy_with_tls_serves_a_plain_endpoint() {
+    let server = server().await;
+    let given = [
+        ("ca", Value::from(server.authority.as_str())),
+        ("certificate", Value::from(server.client.0.as_str())),
+        ("key", Value::from(server.client.1.as_str())),
+    ];
+    // Nothing listens there, so only the proxy can respond.
+    let endpoint = Endpoint::parse("endpoint", "http://127.0.0.1:0", "The test").unwrap();
+    let environment = |name: &str| (name == "HTTP_PROXY").then(|| server.address.clone());
+    let proxy = Proxy::of(&endpoint.join("/"), &environment);
+    let client = transport::build_through(proxy, &endpoint, &settings(&server, &given)).unwrap();
+    let response = client.as_reqwest().get(endpoint.join("/")).send().await;
+    assert_eq!(response.unwrap().status().as_u16(), 200);
 }

@@ -116,6 +116,8 @@ fn path(place: &str) -> Result<String, Failure> {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use proptest::collection::btree_map;
+    use proptest::prelude::*;
 
     const PRIOR: &str = r#"{"name": {"given": "A", "middle": "B"}, "title": "C", "urn:a:2.0:User": {"boss": {"id": "1"}}}"#;
 
@@ -169,5 +171,28 @@ mod tests {
             assert_eq!(converted(commands).unwrap(), expected);
         }
         assert!(converted(r#"[{"op": "remove", "path": "/emails/0"}]"#).is_err());
+    }
+
+    proptest! {
+        #[test]
+        fn a_complex_attribute_ends_as_planned(
+            old in btree_map("[a-d]", "[xy]", 0..4),
+            new in btree_map("[a-d]", "[xy]", 0..4),
+        ) {
+            let [old_json, new_json] = [&old, &new].map(|members| -> Json {
+                let pairs = members.iter();
+                pairs.map(|(name, text)| (name.clone(), Json::String(text.clone()))).collect()
+            });
+            let commands = [command("add", "/name".to_owned(), Some(new_json))];
+            let mut stored = old;
+            for operation in operations(&commands, &pointer::wrap("name", old_json)).unwrap() {
+                let member = name_and_path(&operation).1.strip_prefix("name.").unwrap();
+                match operation.get("value").and_then(Json::as_str) {
+                    Some(text) => drop(stored.insert(member.to_owned(), text.to_owned())),
+                    None => prop_assert!(stored.remove(member).is_some()),
+                }
+            }
+            prop_assert_eq!(stored, new);
+        }
     }
 }
