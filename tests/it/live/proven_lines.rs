@@ -148,6 +148,32 @@ fn an_optional_name_gets_a_line_only_if_the_server_clears_it() {
 }
 
 #[test]
+fn a_name_that_the_server_generates_stays_computed() {
+    let shop = vans("", &[], |call| {
+        fill_in(call, "name", json!("Unnamed van"));
+        call.usual()
+    });
+    shop.project.edit_document(|document| {
+        document["components"]["schemas"]["Van"]["required"] = json!([]);
+    });
+    let (report, lines) = fix(&shop, "");
+    assert_eq!(lines["name"], Json::Null, "{report}");
+}
+
+#[test]
+fn a_secret_that_only_the_create_returns_becomes_sensitive() {
+    let shop = vans("joining: {type: string, readOnly: true}", &[], |call| {
+        let (status, mut body) = call.usual();
+        if status == 201 {
+            body["joining"] = json!("tskey-k3Zp81Qw77aBx9Lm2Vc4");
+        }
+        (status, body)
+    });
+    let (report, lines) = fix(&shop, "");
+    assert_eq!(lines["joining"]["sensitive"], true, "{report}");
+}
+
+#[test]
 fn a_string_that_takes_any_value_is_no_reference() {
     let shop = vans("shelf: {type: string}", &["shelf"], |call| call.usual());
     let (report, lines) = fix(&shop, "shelf");

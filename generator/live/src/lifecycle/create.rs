@@ -31,6 +31,7 @@ impl Lifecycle<'_> {
         };
         self.record(Step::Create, "", Cell::Proven);
         self.outcome.first_object = Some(self.subject.clone());
+        self.note_credentials();
         self.initial = self.read().await;
         for row in self.configured_rows("") {
             let read = self.initial.clone();

@@ -18,7 +18,7 @@ use serde_json::{Value as Json, json};
 const SHORTEST_ID: usize = 16;
 
 impl Lifecycle<'_> {
-    /// Looks at the subject's state, which also has the values that only the create returns.
+    /// Looks at the subject's state, which until the first refresh also has the values that only the create returns.
     pub(super) fn note_credentials(&mut self) {
         let (state, test_plan) = (self.state(), self.test_plan);
         let ids = Json::from(self.id());

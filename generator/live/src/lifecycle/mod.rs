@@ -218,7 +218,6 @@ impl Lifecycle<'_> {
             self.try_optional_targets().await;
             return false;
         }
-        self.note_credentials();
         // The screening has done this for the same configuration.
         if self.outcome.scope.is_none() {
             self.plan_targets(Step::Create).await;

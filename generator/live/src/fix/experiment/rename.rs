@@ -3,12 +3,12 @@
 //!
 //! An optional name is then removed like any other argument, if the object can be found without it.
 
-use super::Experiment;
 use super::encoding::Encoding;
 use super::list::After;
 use super::working_update::Update;
+use super::{Assignment, Experiment};
 use crate::body;
-use crate::plan::renamed;
+use crate::plan::{candidates, renamed};
 use crate::table::{Argument, is_found_without_name};
 use serde_json::{Value as Json, json};
 
@@ -72,25 +72,53 @@ impl Experiment<'_> {
         }
     }
 
-    /// Whether an object that is created without a name gets one. That is tried only if another value has its marker.
+    /// Whether an object that is created without a name gets one. False also if no such create can be tried.
     async fn generates_name(&mut self, path: &str) -> bool {
-        let (state, marker) = (
-            self.decoded_read(&self.object.read),
-            &self.object.instance.marker,
-        );
-        let mut configured = self.table.first_config().as_object().into_iter().flatten();
-        let is_marked_otherwise = configured
-            .any(|(other, _)| other != body::root(path) && body::is_marked(&state[other], marker));
+        let instance = self.fixture.instance(self.test_plan);
         let do_deletes_work =
             self.table.twin.is_some() && self.context.stuck_count(&self.test_plan.type_name) == 0;
-        if !is_marked_otherwise || !do_deletes_work {
+        let Some(mut values) = self.marking_values(path, &instance.marker) else {
+            return false;
+        };
+        if !do_deletes_work {
             return false;
         }
-        let Ok(object) = self.create_another(&[(path.to_owned(), Json::Null)]).await else {
+        values.push((path.to_owned(), Json::Null));
+        let Ok(object) = self.create_as(instance, &values).await else {
             return false;
         };
         self.discard(&object).await;
         !body::is_blank(body::get(&self.decoded_read(&object.read), path))
+    }
+
+    /// What a new object needs in place of its `name`, so that the cleanup finds its `marker`: nothing if a required
+    /// argument has that, or else a free text. `None` if there is neither.
+    fn marking_values(&self, name: &str, marker: &str) -> Option<Vec<Assignment>> {
+        let state = self.decoded_read(&self.object.read);
+        let is_marked = |other: &str| body::is_marked(&state[other], &self.object.instance.marker);
+        let mut configured = self.table.first_config().as_object().into_iter().flatten();
+        if configured.any(|(other, _)| other != body::root(name) && is_marked(other)) {
+            return Some(Vec::new());
+        }
+        candidates(self.test_plan).into_iter().find_map(|path| {
+            let attribute = self.test_plan.attribute(&path)?;
+            let has_worked = self.settled.contains(&path) || self.was_stored(&path);
+            if !has_worked || !attribute.is_readable() || attribute.sensitive {
+                return None;
+            }
+            let texts = self.fixture.test_values(marker, &path)?.values;
+            let text = texts
+                .into_iter()
+                .find(|text| text.is_string() && body::mentions(text, marker))?;
+            Some(vec![(path, text)])
+        })
+    }
+
+    fn was_stored(&self, path: &str) -> bool {
+        self.table.arguments.get(path).is_some_and(|argument| {
+            let mut writes = argument.update.iter();
+            writes.any(|write| self.is_stored(path, &argument.value, write))
+        })
     }
 
     /// `None` if the name has no marker to change, or is a part of the id that no update sends.
