@@ -225,9 +225,10 @@ fn compatible(subject: &Subject<'_>) -> Vec<Item> {
 
 fn attribute_items(subject: &Subject<'_>, is_wanted: impl Fn(&Attribute) -> bool) -> Vec<Item> {
     subject
-        .listed_attributes()
+        .all_attributes()
+        .into_iter()
         .filter(|(_, attribute)| is_wanted(attribute))
-        .map(|(address, _)| Item::new(address, format!("`{address}`")))
+        .map(|(address, _)| Item::new(&address, format!("`{address}`")))
         .collect()
 }
 

@@ -8,7 +8,7 @@ use crate::render::report::Html;
 use crate::report::Analysis;
 use gen_live::{Evidence, Failures, RecordedVerdict, Summary, Waiver};
 use gen_review::{Sheet, SheetKind, SheetView, State};
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
 /// The name and the address of the provider block. A type's address has an underscore, so it cannot be this.
 const PROVIDER: &str = "provider";
@@ -104,10 +104,24 @@ impl Subject<'_> {
         self.attributes?.find(address)
     }
 
-    /// The attributes that its sheet lists, with their addresses.
-    pub fn listed_attributes(&self) -> impl Iterator<Item = (&str, &Attribute)> {
-        let rows = self.sheet.arguments.iter().chain(&self.sheet.computed);
-        rows.filter_map(|row| Some((row.address.as_str(), self.attribute(&row.address)?)))
+    /// Its attributes at any depth, with their addresses. An object that several share is listed once, as on the sheet.
+    pub fn all_attributes(&self) -> Vec<(String, &Attribute)> {
+        let (mut all, mut seen) = (Vec::new(), BTreeSet::new());
+        let mut waiting: VecDeque<(String, &AttributeMap)> = VecDeque::new();
+        waiting.extend(self.attributes.map(|top| (String::new(), top)));
+        while let Some((prefix, members)) = waiting.pop_front() {
+            for (name, attribute) in members.iter() {
+                let address = format!("{prefix}{name}");
+                if let Some(object) = attribute.kind.object()
+                    && seen.insert(object.identity())
+                {
+                    let members: &AttributeMap = object;
+                    waiting.push_back((format!("{address}."), members));
+                }
+                all.push((address, attribute));
+            }
+        }
+        all
     }
 
     pub fn forces_replacement(&self, attribute: &Attribute) -> bool {

@@ -140,6 +140,22 @@ fn a_type_has_its_evidence_its_requests_and_the_text_of_the_document() {
 }
 
 #[test]
+fn a_shown_secret_inside_a_computed_object_is_listed() {
+    let lock = "lock: {type: object, readOnly: true, properties: {password: {type: string}}}";
+    let document = MARINA.replace(
+        "        pin: {",
+        &format!("        {lock}\n        pin: {{"),
+    );
+    let project = Project::new(&document);
+    assert!(!page(&project).contains("concern-secrets"));
+    project.write(
+        "mapping.yaml",
+        "rules: [{match: 'locker:lock.password', sensitive: false}]",
+    );
+    assert_has(concern(&page(&project), "secrets"), &["lock.password"]);
+}
+
+#[test]
 fn a_breaking_change_is_listed_also_for_a_type_that_is_gone() {
     let project = Project::new(MARINA);
     let mapping = "version: 7\nprovider: {registry: harbour/marina}\n";
