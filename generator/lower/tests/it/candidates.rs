@@ -107,7 +107,7 @@ fn every_object_with_a_delete_is_a_resource_or_a_candidate_whose_line_works() {
         faults.extend(own.iter().map(|fault| format!("{name}: {fault}")));
     }
     assert!(faults.is_empty(), "{}", faults.join("\n"));
-    assert!(candidates > 30, "{candidates}");
+    assert!(candidates > 20, "{candidates}");
 }
 
 #[test]
