@@ -123,8 +123,9 @@ fn mistakes_of_later_versions_are_reported() {
 
 #[test]
 fn copies_of_copies_end() {
-    let (_, codes) = applied_as("1.1.0", &["{target: $.list, copy: $.list}"; 22].join(","));
-    assert_eq!(codes.first(), Some(&"G109"));
+    let doublings = ["{target: $.list, copy: $.list}"; 8].join(",");
+    let actions = format!("{doublings}, {{target: '$.list[*]', copy: $}}");
+    assert_eq!(applied_as("1.1.0", &actions).1, ["G109"]);
 }
 
 #[test]
