@@ -8,7 +8,7 @@
 
 use super::{Status, TypeStatus};
 use crate::cli::report::count;
-use crate::evolve::{Change, Rule};
+use crate::evolve::{self, Change, Rule};
 use crate::report::one_line;
 use gen_live::{RecordedVerdict, Summary};
 use gen_review::{Risks, State, Table};
@@ -151,9 +151,14 @@ impl TypeStatus {
     }
 }
 
+/// As `gen diff` counts: a change that a resource shares with its data sources is one.
 fn tally(changes: &[Change]) -> String {
-    let breaking = changes.iter().filter(|change| change.breaking).count();
-    match (changes.len(), breaking) {
+    let entries = evolve::entries(changes);
+    let breaking = entries
+        .iter()
+        .filter(|entry| entry.first().breaking)
+        .count();
+    match (entries.len(), breaking) {
         (0, _) => String::new(),
         (all, 0) => count(all, "change"),
         (all, _) => format!("{}, {breaking} breaking", count(all, "change")),
