@@ -3,7 +3,7 @@
 use super::*;
 
 fn is_hidden(entries: &str, address: &str) -> bool {
-    let mut document = document("crud /widgets name!,recipe Widget=id,name,info@Info");
+    let mut document = document("crud /widgets name!,recipe Widget=id,name,recipe,info@Info");
     let text = json!({"type": "string"});
     document["components"]["schemas"]["Info"] =
         json!({"type": "object", "properties": {"recipe": text, "colour": text}});

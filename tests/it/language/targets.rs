@@ -158,10 +158,15 @@ fn a_key_is_found_by_its_property_and_by_its_read() {
     let mapping = "version: 7
 generate: {resources: listed, data_sources: none}
 resources:
-  key: {create: POST /CreateKey, read: GET /GetKey, delete: POST /DeleteKey, parameters: [id],
-    attributes: {id: {computed: true, from: accessKeyId}}}
-  shelf: {create: POST /CreateShelf, read: GET /GetShelf, delete: POST /DeleteShelf, parameters: [id],
-    attributes: {id: {computed: true}}}
+  key:
+    create: POST /CreateKey
+    read: {call: GET /GetKey, query: {id: '{id}'}}
+    delete: {call: POST /DeleteKey, query: {id: '{id}'}}
+    attributes: {access_key_id: {rename: id}}
+  shelf:
+    create: POST /CreateShelf
+    read: {call: GET /GetShelf, query: {id: '{id}'}}
+    delete: {call: POST /DeleteShelf, query: {id: '{id}'}}
   widget:
     create: POST /Allow
     read: {list: GET /GetShelf, unwrap: grants, where: {accessKeyId: access_key_id}}
