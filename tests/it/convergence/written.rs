@@ -208,6 +208,27 @@ async fn a_post_that_the_document_shows_to_be_partial_does_not_stop() {
 }
 
 #[tokio::test]
+async fn the_null_of_an_imported_object_does_not_become_the_default() {
+    let document = document(
+        "put",
+        json!({"uses": {"type": "integer", "nullable": true}}),
+    );
+    let mut api = api(&document, "", |store, line, body| {
+        let mut body = body.clone();
+        if let Some(members) = body.as_object_mut() {
+            members.entry("uses").or_insert(json!(1));
+        }
+        store.respond(line, &body)
+    })
+    .await;
+    api.store().respond("POST /widgets", &json!({"name": "a"}));
+    api.set("uses", Json::Null);
+    api.import("w1").await;
+    api.converges(&json!({"name": "b"})).await;
+    assert_eq!(api.first()["uses"], Json::Null);
+}
+
+#[tokio::test]
 async fn a_value_that_only_the_real_response_has_is_sent_back() {
     let document = only_in_requests(json!({"days": {"type": "integer"}}));
     let mut trusting = api(&document, "", Store::respond).await;

@@ -137,6 +137,7 @@ pub(crate) fn keep_unmanaged(write: Write<'_>, json: &Json) {
     let json = &shared_object::without_secrets_of_elements(write, json.clone());
     let (declaration, content) = (resource.declaration, decision.content());
     let attributes = declaration.attributes;
+    let was_imported = resource.private.get().was_imported();
     let mut pre_read = exchange.pre_read();
     // This forgets the properties kept from an earlier read, except those that the server has demanded.
     pre_read.renew();
@@ -156,6 +157,12 @@ pub(crate) fn keep_unmanaged(write: Write<'_>, json: &Json) {
         .iter()
         .filter(|(_, part)| matches!(part, Part::File(_)));
     pre_read.forget(&Vec::from_iter(files.map(|(name, _)| pointer::of(name))));
+    // Terraform's own create has omitted such an argument, so there its null is what an omission gives.
+    if content.phase == Phase::Update && was_imported && View::of(write.operation) == View::Whole {
+        let mut nulls = kept::nulls(attributes, content, json);
+        nulls.retain(|property| !pre_read.is_withheld(property));
+        pre_read.keep(nulls);
+    }
     if content.phase == Phase::Update {
         // A set under `members` that only the create takes is no argument of the update, but a body without it may
         // empty it. So it goes back as it was read, and its own requests change it afterwards.

@@ -1,9 +1,9 @@
 //! Finds what others have in declared attributes: arguments without a planned value, and further members of subsets.
 
 use super::super::decision::is_sendable;
-use super::super::{Phase, encode};
+use super::super::{Content, Phase, encode};
 use super::{Finder, Kept, Reason, is_another, is_follow_up, is_subset};
-use crate::declaration::{Attribute, Kind, Plan, Presence, Validator};
+use crate::declaration::{Attribute, Clear, Kind, Plan, Presence, Validator};
 
 use crate::value::secrets::may_be_secret;
 use crate::value::withheld::is_unavailable;
@@ -14,6 +14,34 @@ use std::collections::BTreeSet;
 use tfsdk::Value;
 use tfsdk::value::json::Json;
 use tfsdk_conventions::id;
+
+/// The nulls that `current` has for nullable arguments without a value. A server may give an omitted one its default.
+pub(crate) fn nulls(attributes: &[Attribute], content: Content<'_>, current: &Json) -> Vec<Kept> {
+    let stays_null = |attribute: &&Attribute| {
+        let values = [content.plan, content.prior].map(|object| member(object, attribute.name));
+        let read = current.pointer(&pointer::of_attribute(attribute));
+        values.into_iter().all(Value::is_null) && read == Some(&Json::Null)
+    };
+    attributes
+        .iter()
+        .filter(|attribute| takes_null(attribute))
+        .filter(stays_null)
+        .map(|attribute| Kept::new(pointer::in_request(attribute), Json::Null, Reason::Unset))
+        .collect()
+}
+
+/// Reads may have null in place of a secret.
+fn takes_null(attribute: &Attribute) -> bool {
+    attribute.clear == Clear::Null
+        && attribute.is_argument()
+        && attribute.returned
+        && !attribute.inline
+        && !attribute.replaces
+        && is_sendable(attribute, Phase::Update)
+        && !may_be_secret(attribute)
+        && !attribute.kind.has(may_be_secret)
+        && !conflicts_with_others(attribute)
+}
 
 impl Finder {
     /// Finds the arguments that only `stored` has, and adds them to `plan`.

@@ -27,6 +27,8 @@ use tfsdk::{AttributePath, Value};
 use tfsdk_conventions::{fold, id};
 use variants::Stored;
 
+pub(crate) use declared::nulls;
+
 /// A property to send back, with its pointer and value in the request.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct Kept {
