@@ -56,10 +56,19 @@ actions:
     reasons:
     - rule: action.mapping
       because: the mapping lists it under `actions`
+candidates:
+  pass:
+    at: /gates/{gateId}/passes/{passId}
+    doubts:
+    - rule: create.needs_entry
+      because: no operation reads the objects that `POST /gates/{gateId}/passes` creates
+      confidence: low
+    confirmed_by:
+      entry: '{create: "POST /gates/{gateId}/passes", skip: [read], delete: "DELETE /gates/{gateId}/passes/{passId}"}'
 skipped:
 - subject: /gates/{gateId}/passes/{passId}
   reason: 'neither resource nor data source: no operation reads it'
 - subject: DELETE /gates/{gateId}/passes/{passId}
-  reason: '`pass` cannot be a resource: no operation reads it'
+  reason: '`pass` cannot be a resource: confidence is low, because no operation reads the objects that `POST /gates/{gateId}/passes` creates; `gen explain pass` shows what the mapping needs'
 - subject: POST /gates/{gateId}/passes
-  reason: '`pass` cannot be a resource: no operation reads it'
+  reason: '`pass` cannot be a resource: confidence is low, because no operation reads the objects that `POST /gates/{gateId}/passes` creates; `gen explain pass` shows what the mapping needs'

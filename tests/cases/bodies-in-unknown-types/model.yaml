@@ -59,12 +59,20 @@ data_sources:
       because: '`DELETE /lamps/{id}` scores 10: DELETE on the item (10)'
     - rule: name.noun
       because: '`lamp` is the last noun of its path'
+candidates:
+  lamp:
+    at: /lamps/{id}
+    doubts:
+    - rule: create.missing
+      because: '`POST /lamps` takes `application/cbor`, which cannot be built from attributes'
+      confidence: low
+    confirmed_by: unknown
 skipped:
 - subject: /lamps/{id}
   reason: 'only a data source: `POST /lamps` takes `application/cbor`, which cannot be built from attributes'
   deliberate: true
 - subject: DELETE /lamps/{id}
-  reason: '`lamp` cannot be a resource: `POST /lamps` takes `application/cbor`, which cannot be built from attributes'
+  reason: '`lamp` cannot be a resource: confidence is low, because `POST /lamps` takes `application/cbor`, which cannot be built from attributes; `gen explain lamp` shows what the mapping needs'
 - subject: POST /lamps
   reason: '`POST /lamps` takes `application/cbor`, which cannot be built from attributes'
 - subject: PUT /lamps/{id}

@@ -107,13 +107,22 @@ data_sources:
     reasons:
     - rule: data_source.list
       because: the collection can be listed
+candidates:
+  bed:
+    at: /beds/{bedId}
+    doubts:
+    - rule: create.needs_entry
+      because: '`POST /beds` takes a list, and its entry sends a list of one'
+      confidence: low
+    confirmed_by:
+      entry: '{create: {call: POST /beds, wrap: "0"}, read: "GET /beds/{bedId}", update: "PUT /beds/{bedId}", delete: "DELETE /beds/{bedId}"}'
 skipped:
 - subject: /beds/{bedId}
   reason: 'only a data source: `POST /beds` takes a list'
   deliberate: true
 - subject: DELETE /beds/{bedId}
-  reason: '`bed` cannot be a resource: `POST /beds` takes a list'
+  reason: '`bed` cannot be a resource: confidence is low, because `POST /beds` takes a list, and its entry sends a list of one; `gen explain bed` shows what the mapping needs'
 - subject: POST /beds
-  reason: it takes a list of objects, but a resource manages a single object
+  reason: '`bed` cannot be a resource: confidence is low, because `POST /beds` takes a list, and its entry sends a list of one; `gen explain bed` shows what the mapping needs'
 - subject: PUT /beds/{bedId}
-  reason: no resource uses this PUT; the mapping can assign it to one
+  reason: '`bed` cannot be a resource: confidence is low, because `POST /beds` takes a list, and its entry sends a list of one; `gen explain bed` shows what the mapping needs'

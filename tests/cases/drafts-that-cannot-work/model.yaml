@@ -676,6 +676,7 @@ candidates:
       confidence: low
       alternatives:
       - 'create: POST /permits'
+    confirmed_by: unknown
   shop_till:
     at: /shops/{shop_id}/tills
     doubts:
@@ -696,7 +697,7 @@ skipped:
 - subject: /coatings/{id}
   reason: 'no resource: confidence is low, because `/coatings/{id}` is a second path to the objects of `/glazes/{id}`; `coating: /coatings` under `resources` confirms it'
 - subject: /permits/{sid}
-  reason: 'only a data source: confidence is low, because `GET /permits/{sid}` needs `sid`, but it cannot be configured and the response of `POST /permits` does not have it, so a new object may be orphaned; `permit: /permits` under `resources` confirms it'
+  reason: 'only a data source: confidence is low, because `GET /permits/{sid}` needs `sid`, but it cannot be configured and the response of `POST /permits` does not have it, so a new object may be orphaned; `gen explain permit` shows what the mapping needs'
 - subject: /shops/{shop_id}/tills/{id}
   reason: 'no resource: confidence is low, because `/shops/{shop_id}/tills/{id}` is a second path to the objects of `/tills/{id}`; `shop_till: /shops/{shop_id}/tills` under `resources` confirms it'
 - subject: /tapes/{sid}
@@ -704,7 +705,7 @@ skipped:
 - subject: DELETE /coatings/{id}
   reason: '`coating` cannot be a resource: confidence is low, because `/coatings/{id}` is a second path to the objects of `/glazes/{id}`; `coating: /coatings` under `resources` confirms it'
 - subject: DELETE /permits/{sid}
-  reason: '`permit` cannot be a resource: confidence is low, because `GET /permits/{sid}` needs `sid`, but it cannot be configured and the response of `POST /permits` does not have it, so a new object may be orphaned; `permit: /permits` under `resources` confirms it'
+  reason: '`permit` cannot be a resource: confidence is low, because `GET /permits/{sid}` needs `sid`, but it cannot be configured and the response of `POST /permits` does not have it, so a new object may be orphaned; `gen explain permit` shows what the mapping needs'
 - subject: DELETE /shops/{shop_id}/tills/{id}
   reason: '`shop_till` cannot be a resource: confidence is low, because `/shops/{shop_id}/tills/{id}` is a second path to the objects of `/tills/{id}`; `shop_till: /shops/{shop_id}/tills` under `resources` confirms it'
 - subject: DELETE /tapes/{sid}
@@ -718,7 +719,7 @@ skipped:
 - subject: POST /coatings
   reason: '`coating` cannot be a resource: confidence is low, because `/coatings/{id}` is a second path to the objects of `/glazes/{id}`; `coating: /coatings` under `resources` confirms it'
 - subject: POST /permits
-  reason: '`permit` cannot be a resource: confidence is low, because `GET /permits/{sid}` needs `sid`, but it cannot be configured and the response of `POST /permits` does not have it, so a new object may be orphaned; `permit: /permits` under `resources` confirms it'
+  reason: '`permit` cannot be a resource: confidence is low, because `GET /permits/{sid}` needs `sid`, but it cannot be configured and the response of `POST /permits` does not have it, so a new object may be orphaned; `gen explain permit` shows what the mapping needs'
 - subject: POST /shops/{shop_id}/tills
   reason: '`shop_till` cannot be a resource: confidence is low, because `/shops/{shop_id}/tills/{id}` is a second path to the objects of `/tills/{id}`; `shop_till: /shops/{shop_id}/tills` under `resources` confirms it'
 - subject: POST /tapes/{sid}

@@ -228,6 +228,13 @@ data_sources:
     - rule: page.borrowed
       because: its description is the title of an operation
 candidates:
+  board:
+    at: /boards/{id}
+    doubts:
+    - rule: create.missing
+      because: no operation was found that creates the objects at `/boards/{id}`
+      confidence: low
+    confirmed_by: unknown
   epic:
     at: /epics
     doubts:
@@ -236,6 +243,20 @@ candidates:
       confidence: low
       alternatives:
       - 'create: POST /epics'
+  field:
+    at: /fields/{id}
+    doubts:
+    - rule: create.missing
+      because: no operation was found that creates the objects at `/fields/{id}`
+      confidence: low
+    confirmed_by: unknown
+  label:
+    at: /labels/{id}
+    doubts:
+    - rule: create.missing
+      because: no operation was found that creates the objects at `/labels/{id}`
+      confidence: low
+    confirmed_by: unknown
   user:
     at: /users
     doubts:
@@ -250,13 +271,13 @@ skipped:
 - subject: /users/{id}
   reason: 'no resource: confidence is low, because `POST /groups/{groupId}/users` links an object that exists already, which a destroy would delete; `user: /users` under `resources` confirms it'
 - subject: DELETE /boards/{id}
-  reason: '`board` cannot be a resource: `POST /boards` was not recognised as the create of an object that can be read by its id'
+  reason: '`board` cannot be a resource: confidence is low, because no operation was found that creates the objects at `/boards/{id}`; `gen explain board` shows what the mapping needs'
 - subject: DELETE /epics/{id}
   reason: '`epic` cannot be a resource: confidence is low, because `POST /epics` is described as an action ("archive"), not a create; `epic: /epics` under `resources` confirms it'
 - subject: DELETE /fields/{id}
-  reason: '`field` cannot be a resource: `POST /fields` was not recognised as the create of an object that can be read by its id'
+  reason: '`field` cannot be a resource: confidence is low, because no operation was found that creates the objects at `/fields/{id}`; `gen explain field` shows what the mapping needs'
 - subject: DELETE /labels/{id}
-  reason: '`label` cannot be a resource: `POST /labels` was not recognised as the create of an object that can be read by its id'
+  reason: '`label` cannot be a resource: confidence is low, because no operation was found that creates the objects at `/labels/{id}`; `gen explain label` shows what the mapping needs'
 - subject: DELETE /users/{id}
   reason: '`user` cannot be a resource: confidence is low, because `POST /groups/{groupId}/users` links an object that exists already, which a destroy would delete; `user: /users` under `resources` confirms it'
 - subject: GET /boards/{id}

@@ -171,13 +171,22 @@ data_sources:
     reasons:
     - rule: data_source.list
       because: the collection can be listed
+candidates:
+  proxy:
+    at: /beds/{bedId}/proxy/{path}
+    doubts:
+    - rule: create.needs_entry
+      because: the document does not show that `POST /beds/{bedId}/proxy/{path}` creates the objects at `/beds/{bedId}/proxy/{path}`
+      confidence: low
+    confirmed_by:
+      entry: '{create: "POST /beds/{bedId}/proxy/{path}", read: "GET /beds/{bedId}/proxy/{path}", delete: "DELETE /beds/{bedId}/proxy/{path}"}'
 skipped:
 - subject: DELETE /beds/{bedId}/proxy/{path}
-  reason: '`proxy` cannot be a resource: `POST /beds/{bedId}/proxy/{path}` was not recognised as the create of an object that can be read by its id'
+  reason: '`proxy` cannot be a resource: confidence is low, because the document does not show that `POST /beds/{bedId}/proxy/{path}` creates the objects at `/beds/{bedId}/proxy/{path}`; `gen explain proxy` shows what the mapping needs'
 - subject: GET /beds/{bedId}/proxy/{path}
   reason: no data source reads it; add one under `data_sources`
   deliberate: true
 - subject: POST /beds/{bedId}/proxy/{path}
-  reason: no resource uses this POST; the mapping can assign it to one
+  reason: '`proxy` cannot be a resource: confidence is low, because the document does not show that `POST /beds/{bedId}/proxy/{path}` creates the objects at `/beds/{bedId}/proxy/{path}`; `gen explain proxy` shows what the mapping needs'
 - subject: PUT /beds/{bedId}/proxy/{path}
   reason: no resource uses this PUT; the mapping can assign it to one

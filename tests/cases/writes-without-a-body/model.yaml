@@ -170,11 +170,19 @@ data_sources:
     reasons:
     - rule: data_source.list
       because: the collection can be listed
+candidates:
+  label:
+    at: /labels/{key}
+    doubts:
+    - rule: create.missing
+      because: no operation was found that creates the objects at `/labels/{key}`
+      confidence: low
+    confirmed_by: unknown
 skipped:
 - subject: /labels
   reason: 'only a plural data source: no operation creates it'
   deliberate: true
 - subject: DELETE /labels/{key}
-  reason: no resource uses this DELETE; the mapping can assign it to one
+  reason: '`label` cannot be a resource: confidence is low, because no operation was found that creates the objects at `/labels/{key}`; `gen explain label` shows what the mapping needs'
 - subject: PUT /assets/{id}
   reason: no resource uses this PUT; the mapping can assign it to one

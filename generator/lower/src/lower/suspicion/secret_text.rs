@@ -3,7 +3,7 @@
 //! `postgres://ann:x@db/shop`, `DB_PASSWORD=x` and a private key each have one, and so has a [`credential`].
 
 use super::credential;
-use crate::lower::is_secret_key;
+use crate::lower::field::secrets::is_secret_key;
 use tfsdk_conventions::secret::signs_url;
 
 /// Whether `text` has a secret anywhere.

@@ -9,10 +9,11 @@ use std::path::Path;
 pub type Rules = BTreeMap<String, BTreeSet<String>>;
 
 /// The strings that only look like ids, by their beginning: mapping keys, property paths and names of files.
-const NO_RULES: [&str; 15] = [
-    "candidate.json",
+const NO_RULES: [&str; 16] = [
+    "candidate.yaml",
     "defaults.",
     "entry.json",
+    "entry.yaml",
     "error.message",
     "example.com",
     "find.from",
