@@ -50,12 +50,13 @@ fn reasons_are_only_printed() {
 }
 
 /// The files that copy an explanation into a message or into another explanation.
-const PRINTERS: [&str; 15] = [
+const PRINTERS: [&str; 16] = [
     "emit/src/view/docs/page.rs",
     "live/src/fix/derive/update/dialect.rs",
     "live/src/fix/experiment/dialect.rs",
     "lower/src/check/harm.rs",
     "review/src/findings/doubts.rs",
+    "lower/src/lower/assembly/candidates/trial.rs",
     "lower/src/lower/assembly/proposals.rs",
     "lower/src/lower/attribute/noise.rs",
     "lower/src/lower/attribute/presence/mod.rs",

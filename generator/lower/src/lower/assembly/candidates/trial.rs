@@ -7,15 +7,17 @@ use crate::audit::{Audit, Finding, Repair};
 use crate::check;
 use crate::diagnostic::Severity;
 use crate::infer::{Proposal, safety};
+use crate::lexicon::last_word;
 use crate::lower::assembly::pairing;
 use crate::lower::attribute::cache::Objects;
 use crate::lower::context::Context;
 use crate::lower::context::trial::{self, Isolation};
 use crate::lower::{resource, selection};
 use crate::mapping::Mapping;
-use crate::model::{Fact, Presence, Resource, Sent};
+use crate::model::{Attribute, Fact, Presence, Resource, Sent};
 use crate::source::Sources;
 use std::rc::Rc;
+use tfsdk_conventions::id;
 
 pub struct Trials<'a> {
     pub context: Context<'a>,
@@ -196,15 +198,18 @@ impl Trials<'_> {
     }
 }
 
-/// A key that users would have to choose, although the create does not send it.
+/// A key or an id that users would have to choose, although the create does not send it.
 fn key_of_no_create(resource: &Resource) -> Option<&str> {
-    let name = resource.key()?;
-    let key = resource.attributes.find(name)?;
-    let is_sent = matches!(key.sent, Sent::Always | Sent::OnCreate)
-        || resource
-            .operations
-            .create
-            .inputs()
-            .any(|input| input == name);
-    (key.presence == Presence::Required && !is_sent).then_some(name.as_str())
+    let is_key = |name: &String| {
+        resource.key() == Some(name) || id::OPAQUE.contains(&last_word(name).as_str())
+    };
+    let is_unsent = |name: &String, attribute: &Attribute| {
+        let mut inputs = resource.operations.create.inputs();
+        !matches!(attribute.sent, Sent::Always | Sent::OnCreate)
+            && !inputs.any(|input| input == name)
+    };
+    let key = resource.attributes.iter().find(|(name, attribute)| {
+        attribute.presence == Presence::Required && is_key(name) && is_unsent(name, attribute)
+    });
+    key.map(|(name, _)| name.as_str())
 }
