@@ -148,10 +148,7 @@ impl Announcement<'_> {
             change.kind == "resource" && change.rule == Rule::Added && change.attribute.is_empty()
         };
         let new = self.changes.iter().filter(is_new);
-        let names: Vec<String> = new
-            .map(|change| format!("{}_{}", self.model.name, change.name))
-            .collect();
-        let names: Vec<&str> = names.iter().map(String::as_str).collect();
+        let names: Vec<&str> = new.map(|change| change.name.as_str()).collect();
         if names.is_empty() {
             return String::new();
         }
