@@ -52,7 +52,7 @@ fn a_default_is_written_only_if_null_is_no_state_of_its_own() {
 
 #[test]
 fn a_value_that_comes_from_the_parent_is_no_default() {
-    for (inherits, expected) in [(true, json!("server")), (false, json!(30))] {
+    for (inherits, expected) in [(true, Json::Null), (false, json!(30))] {
         let shop = super::updates::shop("days: {type: integer}", false, move |call| {
             if call.body.get("days").is_some_and(Json::is_null) {
                 call.body.as_object_mut().expect("a body").remove("days");
