@@ -377,9 +377,9 @@ fn an_update_selects_its_element_by_a_key_below_a_parent_with_the_same_kind_of_i
 #[test]
 fn a_stop_that_a_question_predicts_is_a_skip() {
     let secret = json!({"type": "string", "format": "password"});
-    let shown = json!({"type": "object", "properties": {"bio": of("string")}});
-    let mut request = shown.clone();
-    request["properties"]["password"] = secret;
+    let shown = json!({"type": "object", "required": ["bio"], "properties": {"bio": of("string")}});
+    let request =
+        json!({"type": "object", "properties": {"bio": of("string"), "password": secret}});
     let mut document = uniform("put", &shown);
     document["paths"] = json!({"/profile": {"get": read(&shown), "put": write(&request, &shown)}});
     let project = project(&document);
