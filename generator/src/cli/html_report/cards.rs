@@ -139,7 +139,10 @@ impl Cards<'_> {
             None => ("", ""),
         };
         let mut card = Card::new(Tone::Warn, &question.message);
-        if !question.repair.is_empty() {
+        if question.repair.is_empty() {
+            let advice = "No mapping line is known. Correct the mapping by hand, or the document with an overlay.";
+            card = card.with("Repair it", Style::Prose, advice);
+        } else {
             let command = self.command("review", &format!("--repair {id}"));
             card = card
                 .with("Repair it", Style::Command, &command)

@@ -3,7 +3,7 @@
 use super::Tone;
 use super::subject::Subject;
 use crate::render::report::{Html, View};
-use crate::report::{Counts, Coverage, Operation, Status, Use};
+use crate::report::{Counts, Coverage, Operation, Status, Use, one_line};
 use serde::Serialize;
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -60,7 +60,7 @@ pub fn view(coverage: &Coverage, subjects: &[Subject<'_>]) -> CoverageView {
         by_tag.entry(&operation.tag).or_default().push(view);
     }
     let tags = coverage.tags.iter().map(|(name, counts)| Tag {
-        name: Html::text(name),
+        name: Html::text(&one_line(name)),
         counts: bar(*counts),
         operations: by_tag.remove(name.as_str()).unwrap_or_default(),
     });
@@ -97,7 +97,7 @@ fn operation_view(operation: &Operation, with_page: &BTreeSet<&str>) -> Operatio
         },
         status: operation.status,
         call: Html::text(&format!("{} {}", operation.method, operation.path)),
-        summary: Html::text(&operation.summary),
+        summary: Html::text(&one_line(&operation.summary)),
         uses: operation.used_by.iter().map(use_view).collect(),
         reason: Html::prose(&operation.reason),
     }

@@ -190,4 +190,4 @@ components:
         name: {type: string, description: The name on the cabin.}
         pier_id: {type: string, description: Where it stands.}
         capacity: {type: integer, description: The heaviest load in tonnes.}
-        status: {type: string, readOnly: true, enum: [pending, ready, failed]}
+        hoist: {type: object, readOnly: true, properties: {phase: {type: string, enum: [PROVISIONING, READY]}}}

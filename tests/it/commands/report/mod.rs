@@ -129,10 +129,10 @@ fn a_type_has_its_evidence_its_requests_and_the_text_of_the_document() {
         &page,
         &[
             "data-from=\"marina_lease\" data-to=\"marina_boat\"",
-            "The provider uses 28 of 29 operations",
+            "The provider uses 27 of 29 operations",
         ],
     );
-    for link in page.split("href=\"#").skip(1) {
+    for link in page.split("<a href=\"#").skip(1) {
         let id = link.split('"').next().expect("an id");
         let target = format!(" id=\"{id}\"");
         assert_eq!(page.matches(&target).count(), 1, "{id}");
