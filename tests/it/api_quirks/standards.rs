@@ -187,8 +187,7 @@ async fn a_revision_is_sent_under_the_name_that_the_update_requires() {
     }
 
     let beside = json!({"widget!": request, "ifRevision!": "integer"});
-    let mut enveloped = updated_by(&request, &beside, &response);
-    enveloped["paths"]["/widgets/{id}"]["delete"]["parameters"] = json!([{"name": "ifRevision", "in": "query", "required": true, "schema": {"type": "integer"}}]);
+    let enveloped = updated_by(&request, &beside, &response);
     let sent = update(&enveloped, computed.clone(), configs()).await;
     assert_eq!(
         sent.json(),
@@ -199,6 +198,16 @@ async fn a_revision_is_sent_under_the_name_that_the_update_requires() {
     in_query["paths"]["/widgets/{id}"]["patch"]["parameters"] = json!([{"name": "ifRevisionMatch", "in": "query", "required": true, "schema": {"type": "integer"}}]);
     let sent = update(&in_query, computed, configs()).await;
     assert_eq!(sent.query("ifRevisionMatch").as_deref(), Some("7"));
+
+    let in_body = json!({"name": "string", "ifRevision!": "integer"});
+    let mut in_both = updated_by(&request, &in_body, &response);
+    in_both["paths"]["/widgets/{id}"]["delete"]["parameters"] = json!([{"name": "ifRevision", "in": "query", "required": true, "schema": {"type": "integer"}}]);
+    let provider = model(&in_both, "").0;
+    let delete = provider.resources["acme_widget"].operations.delete.as_ref();
+    assert_eq!(
+        delete.unwrap().query["ifRevision"].attribute().unwrap(),
+        "revision"
+    );
 
     let upgrade = json!({"name": "string", "targetVersion!": "integer"});
     let provider = model(&updated_by(&request, &upgrade, &response), "").0;

@@ -103,7 +103,7 @@ fn path(place: &str) -> Result<String, Failure> {
         return Err(Failure::new(format!(
             "The update would change the element `{place}`, but SCIM addresses no element by its index."
         ))
-        .for_maintainer("give the whole list one attribute, or set `update: {body: full}` on a `PUT`."));
+        .for_maintainer("give the whole list one attribute in the mapping."));
     }
     Ok(match steps.as_slice() {
         [schema, rest @ ..] if schema.starts_with("urn:") && !rest.is_empty() => {
