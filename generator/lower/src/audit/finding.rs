@@ -108,7 +108,7 @@ pub struct Finding {
     /// Whether only structure suggests the fault.
     pub is_suspected: bool,
     pub outcomes: Option<Outcomes>,
-    /// Why the provider may not find a new object, if that is the fault.
+    /// Why the provider cannot find a new object, if the document is clear on that and no repair is known.
     pub why_orphaned: Option<String>,
 }
 

@@ -5,6 +5,7 @@ use crate::audit::{Finding, Kind, Repair};
 use crate::mapping::{Mapping, Step};
 use crate::model::Provider;
 use crate::source::Position;
+use tfsdk_conventions::suggestion::{Suggestion, Value};
 
 /// How a reviewer gets to see it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -81,12 +82,12 @@ impl Question {
 
     pub fn of_finding(model: &Provider, type_name: &str, finding: Finding) -> Self {
         let (id, topic) = (finding.id(), Topic::Fault(finding.kind));
-        let name = model.entry_of(type_name);
         let message = match &finding.why_orphaned {
-            Some(cause) if finding.repairs.is_empty() => format!(
-                "it is probably no resource: the provider cannot find it after a create. {cause}. To drop it: `ignore: [{name}]`"
-            ),
-            Some(cause) => format!("a new object may be orphaned: {cause}"),
+            Some(cause) => {
+                let names = Value::list([model.entry_of(type_name)]);
+                let line = Suggestion::at::<&str>([]).set("ignore", names);
+                format!("it is probably no resource: the provider cannot find it after a create. {cause}. To drop it: {line}")
+            }
             None => finding.message,
         };
         Self {

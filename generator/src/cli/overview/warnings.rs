@@ -87,9 +87,9 @@ impl Warnings {
             }
     }
 
-    /// Whether it is about a limit of a resource, which `gen init` lists among the decisions.
+    /// Whether it is about a limit of a resource, which `gen init` has printed.
     pub fn is_in_overview(warning: &Diagnostic) -> bool {
-        matches!(warning.code, Code::NoDelete | Code::NoRead | Code::IdUntold)
+        matches!(warning.code, Code::NoRead | Code::IdUntold)
     }
 
     /// Whether the document has no other flaws than when `locked` was written, as far as the models show.

@@ -279,11 +279,13 @@ fn missing_key(subject: &Subject<'_>, step: Step<'_>, key: &Member<'_>) -> Findi
         repairs.insert(0, Repair::rule(&[address], SettingsKey::Required, true));
     }
     let mut finding = Finding::new(Kind::KeyMissing, address, &create.position, message);
-    finding.why_orphaned = Some(cause);
     // A finished task may have the id, although its schema does not show where.
     let is_polled = task_polls(subject.resource).next().is_some();
-    let is_certain =
-        key.attribute.presence == Presence::Computed && !is_polled && is_response_complete(subject);
+    let is_never_returned = !is_polled && is_response_complete(subject);
+    if is_never_returned && repairs.is_empty() {
+        finding.why_orphaned = Some(cause);
+    }
+    let is_certain = key.attribute.presence == Presence::Computed && is_never_returned;
     finding.repaired_by(repairs).certain_if(is_certain)
 }
 
