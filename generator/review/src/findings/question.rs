@@ -86,7 +86,9 @@ impl Question {
             Some(cause) => {
                 let names = Value::list([model.entry_of(type_name)]);
                 let line = Suggestion::at::<&str>([]).set("ignore", names);
-                format!("it is probably no resource: the provider cannot find it after a create. {cause}. To drop it: {line}")
+                format!(
+                    "it is probably no resource: the provider cannot find it after a create. {cause}. To drop it: {line}"
+                )
             }
             None => finding.message,
         };

@@ -7,7 +7,7 @@ use super::{Arguments, home, local_name};
 use crate::cli::arguments::Format;
 use crate::cli::runtime::LocalRuntime;
 use crate::cli::{overview, regenerate, report};
-use crate::evolve::{Change, Rule};
+use crate::evolve::Change;
 use crate::model::Provider;
 use std::path::Path;
 
@@ -144,10 +144,7 @@ impl Announcement<'_> {
 
     /// Inference may add one that the mapping does not name, and that nobody has reviewed.
     fn new_resources(&self) -> String {
-        let is_new = |change: &&Change| {
-            change.kind == "resource" && change.rule == Rule::Added && change.attribute.is_empty()
-        };
-        let new = self.changes.iter().filter(is_new);
+        let new = self.changes.iter().filter(|change| change.adds_resource());
         let names: Vec<&str> = new.map(|change| change.name.as_str()).collect();
         if names.is_empty() {
             return String::new();

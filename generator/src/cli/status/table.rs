@@ -8,7 +8,7 @@
 
 use super::{Status, TypeStatus};
 use crate::cli::report::count;
-use crate::evolve::{self, Change, Rule};
+use crate::evolve::{self, Change};
 use crate::report::one_line;
 use gen_live::{RecordedVerdict, Summary};
 use gen_review::{Risks, State, Table};
@@ -136,15 +136,13 @@ impl TypeStatus {
     }
 
     fn changes_cell(&self) -> String {
-        let is_addition =
-            |change: &Change| change.rule == Rule::Added && change.attribute.is_empty();
         // A resource's changes include the addition of its data sources.
-        let is_own = |change: &Change| !self.is_resource() || change.kind == "resource";
-        if self
-            .changes
-            .iter()
-            .any(|change| is_addition(change) && is_own(change))
-        {
+        let adds_it = if self.is_resource() {
+            Change::adds_resource
+        } else {
+            Change::adds_type
+        };
+        if self.changes.iter().any(adds_it) {
             return "new".to_owned();
         }
         tally(&self.changes)

@@ -62,6 +62,22 @@ fn a_response_that_many_operations_share_is_only_in_a_full_sheet() {
 }
 
 #[test]
+fn a_type_is_called_no_resource_only_if_its_create_is_known_to_return_nothing() {
+    const VERDICT: &str = "it is probably no resource";
+    let sheet = |status: &str| {
+        let created = format!(
+            r#""{status}": {{description: Done}}}}
+      x-found: {{"201": &found"#
+        );
+        let project = Project::new(&edited(OVENS, r#""201": &found"#, &created));
+        project.write("mapping.yaml", "version: 7\nresources: {oven: /ovens}\n");
+        project.text("review oven")
+    };
+    assert_has(&sheet("204"), &[VERDICT, "To drop it: `ignore: [oven]`"]);
+    assert!(!sheet("201").contains(VERDICT));
+}
+
+#[test]
 fn a_flag_that_users_set_is_no_status_to_wait_for() {
     const RISK: &str = "apply does not wait for";
     let risks = |property: &str| {

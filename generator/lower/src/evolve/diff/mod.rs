@@ -77,6 +77,14 @@ pub struct Change {
 }
 
 impl Change {
+    pub fn adds_resource(&self) -> bool {
+        self.kind == "resource" && self.adds_type()
+    }
+
+    pub fn adds_type(&self) -> bool {
+        matches!(self.rule, Rule::Added) && self.attribute.is_empty()
+    }
+
     /// The change as a sentence without a full stop.
     pub fn sentence(&self) -> String {
         let Self {
