@@ -15,7 +15,7 @@
 //! | What do `--sdk`, `--beside` and `--watch` do? | `sdk`, `beside`, `watch` |
 //! | Which hand-written code is missing, or has changed? | `stubs`, `hand_written`, `rust_code` |
 //! | How are results printed? | `report`, `overview`, `findings`, `progress` |
-//! | Is each type reviewed, tested and ready for a release? | `status`, and `html_report` for `gen report` |
+//! | Is each type reviewed, tested and ready for a release? | `status`, and `html_report` for its page |
 //! | Which resources have changed since their live test? | `proofs` |
 //! | Where is the evidence of its failures? | `failures_file` |
 //! | How are a user's other files read and written? | `yaml_file`, `whole_file` |

@@ -116,7 +116,7 @@ fn the_help_begins_with_the_commands_of_the_tour_in_their_order() {
     let mut toured = listed.clone();
     toured.retain(|name| position(name).is_some());
     toured.sort_by_key(position);
-    assert_eq!(listed[..11], toured);
+    assert_eq!(listed[..12], toured);
 }
 
 #[test]
