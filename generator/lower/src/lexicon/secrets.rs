@@ -3,6 +3,23 @@
 use super::{first_sentence, has_phrase, sentences};
 use tfsdk_conventions::is_listed;
 
+/// The prefixes that issuers document for their tokens, unless a word of `KEY_WORDS` already gives them away.
+pub const ISSUERS: &str = "ghp_ gho_ ghu_ ghs_ ghr_ glpat- gldt- glrt- glptt- glft- glcbt- glsa_ glc_ xoxb- xoxp- xoxa- xoxr- \
+    xoxs- xoxe. xapp- AIza ya29. GOCSPX- SG. npm_ pypi- rubygems_ hf_ r8_ gsk_ xai- pplx- hvs. hvb. hvr. dop_v1_ doo_v1_ \
+    dor_v1_ shpat_ shpss_ shpca_ shppa_ sq0atp- sq0csp- rk_live_ rk_test_ whsec_ ATATT ATCTT dapi dp.pt. dp.st. dp.sa. \
+    tskey- sntrys_ sntryu_ sbp_ nfp_ pul- PMAK- NRAK- NRII- figd_ ntn_ xkeysib- fo1_ pscale_tkn_ pscale_pw_ squ_ sqp_ \
+    sqa_ dt0c01. AGE-SECRET-KEY-";
+
+/// The prefixes of AWS access keys, which 16 capitals and digits follow.
+pub const AWS_KEYS: [&str; 2] = ["AKIA", "ASIA"];
+
+/// Words in a prefix that call the rest a credential. `atlasv1` is in the tokens of HCP Terraform.
+pub const KEY_WORDS: [&str; 7] = ["sk", "pat", "api", "key", "token", "secret", "atlasv1"];
+
+/// Last words of keys that only describe a secret, as in `password_file`.
+pub const ABOUT_A_SECRET: &str =
+    "arn count enabled endpoint file id length limit name path policy ref ttl type uri url version";
+
 /// Phrases for a property that a request lacks.
 pub const OMITTED: [&str; 19] = [
     "absent",

@@ -10,18 +10,7 @@
 //!
 //! A generated text alone is none: ids, digests and public keys have that form too.
 
-/// The prefixes that issuers document for their tokens, unless a word of `KEY_WORDS` already gives them away.
-const ISSUERS: &str = "ghp_ gho_ ghu_ ghs_ ghr_ glpat- gldt- glrt- glptt- glft- glcbt- glsa_ glc_ xoxb- xoxp- xoxa- xoxr- \
-    xoxs- xoxe. xapp- AIza ya29. GOCSPX- SG. npm_ pypi- rubygems_ hf_ r8_ gsk_ xai- pplx- hvs. hvb. hvr. dop_v1_ doo_v1_ \
-    dor_v1_ shpat_ shpss_ shpca_ shppa_ sq0atp- sq0csp- rk_live_ rk_test_ whsec_ ATATT ATCTT dapi dp.pt. dp.st. dp.sa. \
-    tskey- sntrys_ sntryu_ sbp_ nfp_ pul- PMAK- NRAK- NRII- figd_ ntn_ xkeysib- fo1_ pscale_tkn_ pscale_pw_ squ_ sqp_ \
-    sqa_ dt0c01. AGE-SECRET-KEY-";
-
-/// The prefixes of AWS access keys, which 16 capitals and digits follow.
-const AWS_KEYS: [&str; 2] = ["AKIA", "ASIA"];
-
-/// Words in a prefix that call the rest a credential. `atlasv1` is in the tokens of HCP Terraform.
-const KEY_WORDS: [&str; 7] = ["sk", "pat", "api", "key", "token", "secret", "atlasv1"];
+use crate::lexicon::secrets::{AWS_KEYS, ISSUERS, KEY_WORDS};
 
 /// Generated parts of credentials have at least this many characters.
 const SHORTEST: usize = 16;

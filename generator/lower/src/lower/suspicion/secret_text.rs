@@ -3,6 +3,7 @@
 //! `postgres://ann:x@db/shop`, `DB_PASSWORD=x` and a private key each have one, and so has a [`credential`].
 
 use super::credential;
+use crate::lexicon::secrets::ABOUT_A_SECRET;
 use crate::lower::field::secrets::is_secret_key;
 use tfsdk_conventions::secret::signs_url;
 
@@ -82,13 +83,14 @@ fn has_login_without_scheme(text: &str) -> bool {
 
 /// Whether the key names a secret, also with one more word (`DB_PASSWORD_PROD`) other than one like `ttl`.
 pub fn names_secret(key: &str) -> bool {
-    const ABOUT: &str = "arn count enabled endpoint file id length limit name path policy ref ttl type uri url version";
     is_secret_key(key)
         || key
             .rsplit_once(['_', '-', '.'])
             .is_some_and(|(start, last)| {
                 is_secret_key(start)
-                    && !ABOUT.split(' ').any(|word| word.eq_ignore_ascii_case(last))
+                    && !ABOUT_A_SECRET
+                        .split(' ')
+                        .any(|word| word.eq_ignore_ascii_case(last))
             })
 }
 
