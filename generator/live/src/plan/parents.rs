@@ -2,6 +2,7 @@
 
 use super::{TestPlan, choices, own_parameter};
 use gen_model::model::Presence;
+use tfsdk_conventions::suggestion::Suggestion;
 
 impl TestPlan {
     /// The reason does not name the type, so that all types with this parameter share one line of the report.
@@ -16,8 +17,9 @@ impl TestPlan {
         }
         let provider = self.type_name.split('_').next().unwrap_or_default();
         let variable = format!("{provider}_{name}").to_uppercase();
+        let line = Suggestion::at(["provider", "parameters"]).set(parameter, variable.as_str());
         Some(format!(
-            "no resource supplies `{name}`{}; make it a provider argument with `provider: {{parameters: {{{parameter}: {variable}}}}}` in the mapping, and set {variable}; or give it under `create` in the `--overrides` file",
+            "no resource supplies `{name}`{}; make it a provider argument with {line} in the mapping, and set {variable}; or give it under `create` in the `--overrides` file",
             why.unwrap_or_default()
         ))
     }
