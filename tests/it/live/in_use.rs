@@ -227,7 +227,7 @@ fn an_optional_name_that_cannot_be_removed_is_left_to_the_server() {
             return (422, json!({"message": "name must not be empty"}));
         }
         if let Some(body) = call.body.as_object_mut() {
-            body.retain(|name, value| name != "name" || !value.is_null());
+            body.retain(|name, value| name == "description" || !value.is_null());
         }
         call.usual()
     });
