@@ -411,7 +411,7 @@ fn update_request(
     let mut json_patch = json_patch(api, update, entry, created.as_ref());
     // Users of a released provider may write SCIM's operations themselves.
     json_patch.take_if(|property| {
-        let is_stated = entry.is_some_and(|entry| entry.body.is_some());
+        let is_stated = decided::in_operation(entry, &[OperationKey::Body]);
         !is_stated && !property.is_empty() && subject.context.objects.pinned.had("", property)
     });
     let (wrap, schema) = match json_patch {
