@@ -67,10 +67,13 @@ struct Place<'p> {
 }
 
 impl Place<'_> {
-    /// As `global_alias` of an `alias` is, whose path has no key.
-    fn may_be_key(&self, name: &str) -> bool {
-        let is_keyless = self.depth == 0 && self.key.is_none();
-        is_keyless && name.rsplit('_').next() == Some(self.noun)
+    /// As `id` is, or `global_alias` of an `alias`, whose path has no key. A key such as `language` says more.
+    fn is_key_named_after_object(&self, name: &str) -> bool {
+        match self.key {
+            Some(key) if key != name => false,
+            Some(_) => name == "id" || literals::is_key_of(name, self.noun),
+            None => self.depth == 0 && name.rsplit('_').next() == Some(self.noun),
+        }
     }
 
     fn address_of(&self, member: &str) -> String {
@@ -424,7 +427,7 @@ impl Configuration<'_> {
         }
         let sample = sample.filter(|_| is_publishable);
         let stand_in = sample.and_then(|sample| {
-            if is_own_key || place.may_be_key(name) {
+            if place.is_key_named_after_object(name) {
                 stand_in::of_key(name, place.noun, attribute, sample)
             } else {
                 stand_in::of(name, attribute, sample)
