@@ -32,10 +32,9 @@ fn key(change: &Change) -> (Rule, [&str; 4]) {
         _ => last_name(change),
     };
     // A resource's `rename` also keeps the attribute of its data sources, which have no hint of their own.
-    let hint = if change.rule == Rule::Removed {
-        ""
-    } else {
-        change.hint.as_str()
+    let hint = match change.rule {
+        Rule::Removed => "",
+        _ => change.hint.as_str(),
     };
     (
         change.rule,
