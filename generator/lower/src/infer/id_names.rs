@@ -1,7 +1,9 @@
 //! The property names that may stand for a path parameter.
 
+use super::fixed_segments;
+use crate::lexicon::split;
 use crate::naming;
-use crate::openapi::Schema;
+use crate::openapi::{Api, Schema};
 use tfsdk_conventions::id;
 
 /// The attribute names that may fill an item's last path parameter, best first.
@@ -36,6 +38,32 @@ pub fn candidates(parameter: &str, noun: &str) -> Vec<String> {
         candidates.push("label".to_owned());
     }
     candidates
+}
+
+/// `external_id` for the parameter `external_tenant_id` of a tenant.
+pub fn without_inner_noun(parameter: &str, noun: &str) -> Option<String> {
+    let name = naming::attribute(parameter).ok()?;
+    let (qualifier, key) = name.split_once(&format!("_{noun}_"))?;
+    id::KEYS
+        .contains(&key)
+        .then(|| format!("{qualifier}_{key}"))
+}
+
+/// Whether `name` is `acme_id` in the "Acme API". If a path has that word, it may be the id of another object.
+pub fn is_vendor_id(api: &Api, name: &str) -> bool {
+    let words = split(name);
+    let [vendor, key] = &words[..] else {
+        return false;
+    };
+    let is_in_paths = || {
+        let noun = naming::singular(vendor);
+        api.operations
+            .iter()
+            .flat_map(|operation| fixed_segments(&operation.path))
+            .flat_map(split)
+            .any(|word| naming::singular(&word) == noun)
+    };
+    key == "id" && split(&api.title).first() == Some(vendor) && !is_in_paths()
 }
 
 /// The property of a list element that matches `parameter`: `user_id` matches `user_id` or `id`. The match is strict,

@@ -39,9 +39,7 @@ pub const OFFER_NEGATIONS: [&str; 4] = ["not", "no", "never", "t"];
 pub const UPDATE_STEMS: [&str; 3] = ["updat", "replac", "overwrit"];
 
 /// Words that cancel [`UPDATE_STEMS`].
-pub const UPDATE_HEDGES: [&str; 7] = [
-    "fail", "error", "reject", "conflict", "instead", "never", "cannot",
-];
+pub const UPDATE_HEDGES: [&str; 6] = ["fail", "error", "reject", "conflict", "never", "cannot"];
 
 /// Words that negate a sentence about updating. `t` ends "doesn't".
 pub const UPDATE_NEGATIONS: [&str; 3] = ["not", "no", "t"];

@@ -129,3 +129,18 @@ fn only_an_object_that_nothing_writes_lacks_a_line() {
     }
     assert_eq!(line("session"), None);
 }
+
+#[test]
+fn no_entry_deletes_a_child_by_the_id_of_its_parent() {
+    let mut all = cases().into_iter();
+    let case = all
+        .find(|case| case.ends_with("children-without-a-read"))
+        .expect("the case");
+    let candidates = analyse(&case, "{}").expect("a model").model.candidates;
+    assert!(confirming_line("alarm", &candidates["alarm"]).is_none());
+    assert!(confirming_line("bell", &candidates["bell"]).is_some());
+
+    let mapping = r#"resources: {alarm: {at: "/barns/{barn_id}/alarms"}}"#;
+    let messages = analyse(&case, mapping).err().expect("an error");
+    assert!(messages.contains("returns the parent"), "{messages}");
+}

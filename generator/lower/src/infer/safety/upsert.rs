@@ -3,7 +3,7 @@
 
 use crate::infer::evidence::fields::{self, Input, Object};
 use crate::infer::evidence::meaning::Meaning;
-use crate::infer::{self, Form, Proposal, wording};
+use crate::infer::{self, Form, Proposal, id_names, wording};
 use crate::lexicon::{upserts, writes};
 use crate::model::Topic;
 use crate::naming::{Verb, verbs};
@@ -90,6 +90,7 @@ fn body_identifies_object(api: &Api, create: &Operation, item: &Operation, noun:
                 .chain([&parameter])
                 .all(|id| shown.key(id, noun).is_none());
         fields::key_for(&taken, parameter, noun)
+            .or_else(|| taken.get(&id_names::without_inner_noun(parameter, noun)?))
             .or_else(|| fields::key_for(&taken, noun, noun).filter(|_| is_natural))
     };
     // An import would lack a parent that only the create has.
@@ -168,7 +169,14 @@ fn updates_existing(words: &[String]) -> bool {
         all.any(|word| stems.iter().any(|stem| word.starts_with(stem)))
     };
     let has_word = |list: &[&str]| words.iter().any(|word| list.contains(&word.as_str()));
+    // "It is updated instead" describes this operation, and "update it instead" points to another.
+    let is_described = ["is updated instead", "will be updated instead"]
+        .map(self::words)
+        .iter()
+        .any(|phrase| words.windows(phrase.len()).any(|part| part == phrase));
+    let points_elsewhere = has_word(&["instead"]) && !is_described;
     has_word(&["if", "when"])
+        && !points_elsewhere
         && has_word(&["exist"])
         && has(&upserts::UPDATE_STEMS)
         && !has(&upserts::UPDATE_HEDGES)

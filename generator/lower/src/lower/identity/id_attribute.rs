@@ -40,6 +40,10 @@ pub fn pick(
     let at = generic.unwrap_or(candidates.len());
     candidates.splice(at..at, by_convention(paths, parameter, attributes));
     own_id::correct(paths, parameter, attributes, &mut candidates);
+    // Only the parameter's exact name is better evidence.
+    if let Some(name) = qualified_key(paths, parameter, attributes) {
+        candidates.insert(candidates.len().min(1), name);
+    }
     candidates
         .into_iter()
         .filter(is_free)
@@ -115,6 +119,13 @@ fn preferred(paths: &Paths<'_>, parameter: &str, attributes: &AttributeMap) -> O
         _ => None,
     }
     .map(str::to_owned)
+}
+
+/// The required argument `external_id` for `/tenants/{external_tenant_id}`.
+fn qualified_key(paths: &Paths<'_>, parameter: &str, attributes: &AttributeMap) -> Option<String> {
+    let name = id_names::without_inner_noun(parameter, &paths.subject.proposal.noun)?;
+    let is_required = attributes.get(&name)?.presence == Presence::Required;
+    is_required.then_some(name)
 }
 
 /// Candidate names for a parameter that is not called an id: `{issue_number}` suggests `number`, and the description

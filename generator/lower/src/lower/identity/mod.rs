@@ -48,7 +48,7 @@ mod same_value;
 pub mod standalone_name;
 pub mod stated_keys;
 mod unbound;
-mod untracked;
+pub mod untracked;
 
 pub use self::unbound::unbound;
 

@@ -7,6 +7,7 @@
 //! ```
 
 use super::path_parameters::Paths;
+use crate::infer::id_names;
 use crate::lexicon::{first_sentence, has_phrase, ids, split, writes};
 use crate::model::{Attribute, AttributeMap, Kind, Presence};
 use crate::naming;
@@ -29,7 +30,9 @@ pub fn correct(
         .any(|word| is_listed(word, ids::NATURAL_KEY_WORDS));
     let takes_id = words.iter().any(|word| writes::is_opaque_id(word));
     let natural = candidates.iter().rposition(|name| name == id::NATURAL[0]);
-    if let Some(own) = named_after_object(paths, attributes) {
+    let own =
+        named_after_object(paths, attributes).or_else(|| named_after_vendor(paths, attributes));
+    if let Some(own) = own {
         match natural {
             Some(at) if takes_id && !takes_name => candidates.insert(at, own),
             _ if takes_id || !takes_name => candidates.push(own),
@@ -78,6 +81,16 @@ fn named_after_object(paths: &Paths<'_>, attributes: &AttributeMap) -> Option<St
     let mut all = attributes.iter().filter(|(name, one)| is_own(name, one));
     let (name, _) = all.next()?;
     all.next().is_none().then(|| name.clone())
+}
+
+/// `acme_id` in the "Acme API", if the server assigns it.
+fn named_after_vendor(paths: &Paths<'_>, attributes: &AttributeMap) -> Option<String> {
+    let (name, _) = attributes.iter().find(|(name, attribute)| {
+        attribute.presence == Presence::Computed
+            && attribute.is_readable()
+            && id_names::is_vendor_id(paths.subject.context.api, name)
+    })?;
+    Some(name.clone())
 }
 
 /// The last resort: `domain` for `{domain_name}`, or the only property with the parameter's format of an address.

@@ -6,15 +6,17 @@
 //! ```
 
 use crate::fit::body::{Body, is_sent};
+use crate::infer::evidence::fields;
 use crate::infer::{self, json_pointer};
 use crate::lexicon::{ids, split, writes};
 use crate::lower::context::Subject;
 use crate::lower::field::per_body::Shapes;
-use crate::model::{Attribute, AttributeMap, Kind, Presence, Told};
+use crate::model::{Attribute, AttributeMap, Fact, Kind, Presence, Resource, Told};
 use crate::naming::{fold, singular};
 use crate::openapi::{Api, Method, Operation, Schema};
+use crate::source::Position;
 use std::collections::BTreeMap;
-use tfsdk_conventions::{envelope, is_listed};
+use tfsdk_conventions::{envelope, id, is_listed};
 
 /// The only place in the create's response that is named like the id of the resource's objects.
 pub fn id_in_response(subject: Subject<'_>, create: &Operation) -> Option<Told> {
@@ -64,23 +66,70 @@ pub fn returned_parent<'a>(
     create: &Operation,
     shapes: &Shapes,
 ) -> Option<&'a Operation> {
-    let context = subject.context;
-    let api = context.api;
-    let parent = &create.path[..=create.path.rfind("}/")?];
-    let read = context.operation(context.calls.at(Method::Get, &infer::key(parent)))?;
-    let returned = Body::response(api, Some(create), "").names(api);
     let object = shapes.read.as_ref()?;
     let created = shapes.created.as_ref()?;
     let is_object = created
         .properties()
         .iter()
         .all(|one| object.property(&one.name).is_some());
+    if is_object {
+        return None;
+    }
+    parent_like_response(subject, create)
+}
+
+/// The read of the parent, if its response has the same properties as that of the `create`.
+fn parent_like_response<'a>(subject: Subject<'a>, create: &Operation) -> Option<&'a Operation> {
+    let context = subject.context;
+    let api = context.api;
+    let parent = &create.path[..=create.path.rfind("}/")?];
+    let read = context.operation(context.calls.at(Method::Get, &infer::key(parent)))?;
+    let returned = Body::response(api, Some(create), "").names(api);
     let is_same = match returned.len() {
         0 => false,
         1 => api.schema(create.success()?).position == api.schema(read.success()?).position,
         _ => returned == Body::response(api, Some(read), "").names(api),
     };
-    (is_same && !is_object).then_some(read)
+    is_same.then_some(read)
+}
+
+/// For a `resource` without a read: the parameter of its delete that would get a value of the parent, because the
+/// `create` returns that parent.
+pub fn filled_by_parent(
+    subject: Subject<'_>,
+    create: &Operation,
+    resource: &Resource,
+) -> Option<String> {
+    let api = subject.context.api;
+    let delete = resource.operations.delete.as_ref()?;
+    let mut parameters = infer::parameters(&delete.path);
+    let has_own_key = parameters.len() > infer::parameters(&create.path).len();
+    let has_other_source = resource.operations.create.told.is_some() || resource.find.is_some();
+    if !has_own_key || has_other_source {
+        return None;
+    }
+    let parameter = parameters.pop()?;
+    let name = delete.path_parameters.get(&parameter)?;
+    let key = resource.attributes.get(name)?;
+    let is_from_response = key.presence == Presence::Computed && !key.is(Fact::PathParameter);
+    // A parent may name its only child, as `alarm_id` does.
+    let names_child = fold(name) == fold(&parameter) && !id::KEYS.contains(&name.as_str());
+    if !is_from_response || names_child {
+        return None;
+    }
+
+    let read = parent_like_response(subject, create)?;
+    let schema = |body: Option<&Position>| body.map(|body| api.schema(body).position.clone());
+    let response = schema(create.success());
+    // A folder in a folder has the schema of its parent.
+    if response == schema(fields::request(create)) {
+        return None;
+    }
+    let noun = &subject.proposal.noun;
+    let taken = fields::writable(api, create, noun);
+    let returned = fields::Object::returned(api, create, noun).own;
+    let is_parent = response == schema(read.success()) || taken.shared(&returned) < taken.len();
+    is_parent.then_some(parameter)
 }
 
 /// The place of the list of such objects in the response of their parent's `read`.

@@ -10,6 +10,7 @@ use crate::lower::body::unsupported;
 use crate::lower::context::Subject;
 use crate::lower::context::trial::{self, Isolation};
 use crate::lower::decided::{self, EntryKey};
+use crate::lower::identity::untracked;
 use crate::lower::operation::crud::{Crud, Reading};
 use crate::lower::operation::tasks;
 use crate::model::{Fact, Resource, Sign};
@@ -78,6 +79,14 @@ pub fn lower<'a>(
     };
     let mut resource = from_crud(subject, &crud, variant, sink)?;
     resource.operations.read = None;
+    if !context.objects.pinned.was_resource(proposal)
+        && let Some(parameter) = untracked::filled_by_parent(subject, create, &resource)
+    {
+        return Err(format!(
+            "`{}` returns the parent, so the `{{{parameter}}}` of a new object is unknown and a destroy would leave it",
+            create.call()
+        ));
+    }
     // Without a read, only a task can be polled.
     let waits = &mut resource.waiting.waits;
     waits.retain(|wait| task.is_some() && !matches!(wait.sign, Sign::Attribute(_) | Sign::Gone));

@@ -6,6 +6,8 @@
 //! | `POST /programs/public` | To be described as a create, or to return the object or its key |
 //! | `POST /hosts/{id}/programs` | To be described as a create |
 //! | `POST /setup/new` | That, and to return the schema of the read |
+//!
+//! For `/hosts/{host_id}/programs/{id}`, `POST /programs` needs to take the `host_id`.
 
 use super::families::{Operation, Operations, Use};
 use crate::infer::evidence::fields::{self, Object};
@@ -25,6 +27,8 @@ pub struct Creates<'a> {
     /// The unused operations that are described as creates.
     by_noun: HashMap<String, Vec<&'a Operation<'a>>>,
     by_response: HashMap<Position, Vec<&'a Operation<'a>>>,
+    /// The unused `POST`s to a collection without a parent, by noun.
+    top_level: HashMap<String, Vec<&'a Operation<'a>>>,
 }
 
 impl<'a> Creates<'a> {
@@ -45,11 +49,17 @@ impl<'a> Creates<'a> {
         }
         by_noun.retain(|_, creates| creates.len() <= MAX_ELSEWHERE);
         by_response.retain(|_, creates| creates.len() <= MAX_ELSEWHERE);
+        let mut top_level = HashMap::<String, Vec<&Operation<'_>>>::new();
+        for post in operations.unused().filter(|post| is_top_level_post(post)) {
+            let noun = post.meaning.route.noun();
+            top_level.entry(noun).or_default().push(post);
+        }
         Self {
             api,
             operations,
             by_noun,
             by_response,
+            top_level,
         }
     }
 
@@ -83,6 +93,9 @@ impl<'a> Creates<'a> {
         });
         creates.extend(below);
         creates.extend(self.elsewhere(delete, object));
+        if creates.is_empty() {
+            creates = self.taking_parents(delete, &object.noun);
+        }
         // A list of one would replace all others, or could not be told from them.
         creates.retain(|create| {
             let adds_items = key.is_some() && create.documented.method == Method::Post;
@@ -140,6 +153,21 @@ impl<'a> Creates<'a> {
         creates
     }
 
+    /// Those at the top level whose body has each parent of the `item`.
+    fn taking_parents(&self, item: &Operation<'_>, noun: &str) -> Vec<&'a Operation<'a>> {
+        let mut parents = infer::parameters(&item.documented.path);
+        parents.pop();
+        if parents.is_empty() || !item.meaning.route.has_item() {
+            return Vec::new();
+        }
+        let mut creates = self.top_level.get(noun).cloned().unwrap_or_default();
+        creates.retain(|create| {
+            let taken = fields::writable(self.api, create.documented, noun);
+            parents.iter().all(|parent| taken.get(parent).is_some())
+        });
+        creates
+    }
+
     fn usable(&self, creates: Vec<&Operation<'_>>) -> Vec<usize> {
         let mut indexes = Vec::new();
         for create in creates {
@@ -189,6 +217,12 @@ fn is_described(operation: &Operation<'_>) -> bool {
     let documented = operation.documented;
     let says_so = wording::creates(documented) || is_worded(operation);
     documented.method == Method::Post && operation.meaning.verb.may_create() && says_so
+}
+
+fn is_top_level_post(operation: &Operation<'_>) -> bool {
+    let verb = operation.meaning.verb;
+    let may_create = verb.may_create() || verb == Verb::Other;
+    operation.documented.method == Method::Post && operation.depth == 0 && may_create
 }
 
 fn is_worded(operation: &Operation<'_>) -> bool {

@@ -10,7 +10,7 @@ use super::creates::takes_list;
 use super::families::Family;
 use crate::infer::evidence::fields::{self, Object};
 use crate::infer::{self, Proposal};
-use crate::lexicon::writes;
+use crate::lexicon::{last_word, writes};
 use crate::naming;
 use crate::openapi::{Api, Method, Operation};
 use tfsdk_conventions::id;
@@ -200,22 +200,52 @@ impl Draft<'_> {
         if item.is_some_and(|item| !infer::parameters(&item.path).contains(key)) {
             return self.with_keys_in_inputs(entry, key);
         }
-        // Only a read of the object shows whether the assumed id is right.
         let reads_by_id =
             |(own, value): &(String, Value)| own == "read" && matches!(value, Value::String(_));
-        if !entry.keys.iter().any(reads_by_id) {
-            return Vec::new();
+        let is_read = entry.keys.iter().any(reads_by_id);
+        let stated = entry.clone().with("id", assumed_pointer(key));
+        let has_body = self.create.success().is_some();
+        if !is_read {
+            return self.unconfirmed(stated, key).into_iter().collect();
+        }
+        if has_body {
+            return vec![stated];
         }
         // Without any documented body, the provider tries the `Location` header and the values of the response.
-        if self.create.success().is_some() {
-            let property = if writes::is_opaque_id(key) {
-                "id"
-            } else {
-                key.as_str()
-            };
-            entry = entry.with("id", format!("/{property}"));
+        let mut entries = vec![entry];
+        if self.omits_bodies() {
+            entries.push(stated);
         }
-        vec![entry]
+        entries
+    }
+
+    /// The `entry`, if its id can be assumed although no read confirms it: the create returns a body with status 201.
+    fn unconfirmed(&self, mut entry: Entry, key: &str) -> Option<Entry> {
+        let has_body = self.create.success().is_some() || self.omits_bodies();
+        let is_unread = entry.keys.iter().any(|(own, _)| own == "skip");
+        if !is_unread || !has_body || !infer::wording::has_status(self.create, "201") {
+            return None;
+        }
+        // Nothing shows which property of its body would select the object.
+        let lacks_key =
+            |update: &Operation| !infer::parameters(&update.path).iter().any(|own| own == key);
+        if self.update.is_some_and(lacks_key) {
+            entry
+                .cause
+                .push_str(", and replaces the object at each change");
+            let skipped = Value::list(["read", "update"]);
+            return Some(entry.without("update").with("skip", skipped));
+        }
+        Some(entry)
+    }
+
+    /// Whether even the `GET` of the collection or the object has no schema. The create may then return a body too.
+    fn omits_bodies(&self) -> bool {
+        let read = self.operation(self.family.object.read);
+        let lists = self.api.operations.iter().filter(|operation| {
+            operation.method == Method::Get && operation.path == self.create.path
+        });
+        lists.chain(read).any(|get| get.success().is_none())
     }
 
     /// Sends the attribute `id` as the `key` in each query or body. The update's schema may already give that attribute.
@@ -262,6 +292,15 @@ impl Draft<'_> {
             ("call", operation.call().into()),
             (place, Value::object(members)),
         ])
+    }
+}
+
+/// The likeliest location of the path parameter `key` in a response: `/uuid` for `disk_uuid`.
+fn assumed_pointer(key: &str) -> String {
+    if writes::is_opaque_id(key) {
+        format!("/{}", last_word(key))
+    } else {
+        format!("/{key}")
     }
 }
 
