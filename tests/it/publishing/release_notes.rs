@@ -85,6 +85,21 @@ fn the_crates_changelog_gives_the_entries_once() {
 }
 
 #[test]
+fn the_changelog_of_another_product_is_left_alone() {
+    let project = with_runtimes();
+    let of_api = "# Changelog\n\n## [Unreleased]\n\n- A faster API.\n\n## [1.1.0]\n\n- Widgets.\n";
+    project.write("CHANGELOG.md", of_api);
+    package(&project, "1.0.0", 0);
+    add_colour(&project, "api.yaml");
+    package(&project, "1.1.0", 0);
+    assert_eq!(project.read("CHANGELOG.md"), of_api);
+    assert_has(
+        &project.read("CHANGELOG.provider.md"),
+        &["## [1.0.0]", "## [1.1.0]", "`colour`"],
+    );
+}
+
+#[test]
 fn only_generated_pages_are_replaced_or_deleted() {
     let project = with_runtimes();
     project.write("docs/index.md", "Our site");

@@ -234,7 +234,8 @@ fn package_model(
 
     let crates = project::Crates::of(input).find(&model.name);
     let crate_folder = crates.first().map(PathBuf::as_path);
-    let notes = Notes::of(root, crate_folder, release.version, previous, &changes)?;
+    let changelog = notes::of_project(root, release.version, previous)?;
+    let notes = Notes::of(changelog, crate_folder, release.version, previous, &changes)?;
     let docs = PageFolder::of_project(root);
     let mut pages = pages::render(model, root, input)?;
     if model.docs {
@@ -311,7 +312,8 @@ fn package_crate(arguments: &Arguments, folder: &Path) -> Result<(), Stop> {
     let staged = Staged::write(&out, release, &contents, &manifest, arguments)?;
 
     // Only now does this run have its turn.
-    let notes = Notes::of(folder, None, release.version, previous, &changes)?;
+    let changelog = folder.join(crate::evolve::changelog::FILE);
+    let notes = Notes::of(changelog, None, release.version, previous, &changes)?;
     notes.write()?;
     contents.warnings.extend(notes.warning(release.version));
     let mut to_commit = changed([(notes.is_changed, notes.path.as_path())]);

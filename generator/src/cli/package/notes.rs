@@ -13,6 +13,9 @@ use crate::render::{self, UpgradeView};
 use semver::Version;
 use std::path::{Path, PathBuf};
 
+/// For a project in a repository whose own changelog is about something else.
+const SEPARATE_FILE: &str = "CHANGELOG.provider.md";
+
 pub struct Notes {
     pub path: PathBuf,
     /// With the section of this release, also for a pre-release.
@@ -22,15 +25,14 @@ pub struct Notes {
 }
 
 impl Notes {
-    /// The changelog is that in `root`, or else that of the project's crate. `changes` are those since `previous`.
+    /// The changelog is that at `path`, or else that of the project's crate. `changes` are those since `previous`.
     pub fn of(
-        root: &Path,
+        mut path: PathBuf,
         crate_folder: Option<&Path>,
         version: &Version,
         previous: Option<&Released>,
         changes: &[Change],
     ) -> Result<Self, Problem> {
-        let mut path = root.join(changelog::FILE);
         let mut stored = read(&path)?;
         let mut of_crate = None;
         if let Some(folder) = crate_folder {
@@ -108,6 +110,26 @@ impl Notes {
             help: "delete the entries that were undone or released earlier".to_owned(),
         })
     }
+}
+
+/// The project's changelog. One whose latest version is neither this nor the previous release is another product's,
+/// such as that of the API in whose repository the project is.
+pub fn of_project(
+    root: &Path,
+    version: &Version,
+    previous: Option<&Released>,
+) -> Result<PathBuf, Problem> {
+    let (usual, separate) = (root.join(changelog::FILE), root.join(SEPARATE_FILE));
+    if separate.exists() {
+        return Ok(separate);
+    }
+    let is_crate = root.join("model.yaml").exists();
+    let text = read(&usual)?.unwrap_or_default();
+    let mut own_versions = vec![without_pre_release(version).to_string()];
+    own_versions.extend(previous.map(|previous| previous.version.to_string()));
+    let is_own = changelog::latest_version(&text)
+        .is_none_or(|latest| own_versions.iter().any(|own| own == latest));
+    Ok(if is_own || is_crate { usual } else { separate })
 }
 
 /// `2` for 2.0.0 and `0.5` for 0.5.0, each with the constraint that selects the series. `None` for other versions.
