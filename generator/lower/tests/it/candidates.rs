@@ -131,7 +131,7 @@ fn only_an_object_that_nothing_writes_lacks_a_line() {
 }
 
 #[test]
-fn no_entry_deletes_a_child_by_the_id_of_its_parent() {
+fn no_entry_addresses_a_child_by_another_id() {
     let mut all = cases().into_iter();
     let case = all
         .find(|case| case.ends_with("children-without-a-read"))
@@ -139,6 +139,8 @@ fn no_entry_deletes_a_child_by_the_id_of_its_parent() {
     let candidates = analyse(&case, "{}").expect("a model").model.candidates;
     assert!(confirming_line("alarm", &candidates["alarm"]).is_none());
     assert!(confirming_line("bell", &candidates["bell"]).is_some());
+    let label = confirming_line("label", &candidates["label"]).expect("a line");
+    assert!(label.line().contains("skip: [read, update]"));
 
     let mapping = r#"resources: {alarm: {at: "/barns/{barn_id}/alarms"}}"#;
     let messages = analyse(&case, mapping).err().expect("an error");

@@ -127,6 +127,10 @@ fn foreign_key(subject: &Subject<'_>) -> Option<Finding> {
     let address = &key.address;
     let own = words::owner_of_id(parameter)?;
     let other = words::owner_of_id(key.name)?;
+    // `{external_tenant_id}` is the tenant's `external_id`.
+    if fold(parameter) == format!("{other}{own}id") {
+        return None;
+    }
     let is_configured = key.is_sent_argument() && key.attribute.presence == Presence::Required;
     if !is_configured || !noun(collection).ends_with(&own) || noun(collection).ends_with(&other) {
         return None;

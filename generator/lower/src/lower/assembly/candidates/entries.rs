@@ -226,10 +226,7 @@ impl Draft<'_> {
         if !is_unread || !has_body || !infer::wording::has_status(self.create, "201") {
             return None;
         }
-        // Nothing shows which property of its body would select the object.
-        let lacks_key =
-            |update: &Operation| !infer::parameters(&update.path).iter().any(|own| own == key);
-        if self.update.is_some_and(lacks_key) {
+        if self.has_update_without(key) {
             entry
                 .cause
                 .push_str(", and replaces the object at each change");
@@ -237,6 +234,18 @@ impl Draft<'_> {
             return Some(entry.without("update").with("skip", skipped));
         }
         Some(entry)
+    }
+
+    /// Whether an update lacks the `key` in its path. Nothing shows then which property of its body selects the object.
+    fn has_update_without(&self, key: &str) -> bool {
+        let at_collection = self.api.operations.iter().filter(|operation| {
+            matches!(operation.method, Method::Patch | Method::Put)
+                && operation.path == self.create.path
+        });
+        let mut updates = self.update.into_iter().chain(at_collection);
+        let has_key =
+            |update: &Operation| infer::parameters(&update.path).iter().any(|own| own == key);
+        updates.next().is_some_and(|update| !has_key(update))
     }
 
     /// Whether even the `GET` of the collection or the object has no schema. The create may then return a body too.
