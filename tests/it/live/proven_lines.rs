@@ -111,14 +111,10 @@ fn an_empty_object_proves_nothing_about_an_output_that_may_count_its_children() 
         (|van| format!("VAN-{}", van["id"]), json!({"stable": true})),
     ];
     for (load, expected) in cases {
-        let shop = vans(output, &["seats"], move |call| {
-            if call.method == "POST" && call.body["seats"].is_null() {
-                return (400, json!({"seats": ["is required"]}));
-            }
-            with_output(call, "load", load)
-        });
+        let shop = vans(output, &[], move |call| with_output(call, "load", load));
         let (report, lines) = fix(&shop, "");
         assert_eq!(lines["load"], expected, "{report}");
+        assert!(report.contains("1 passed"), "{report}");
     }
 }
 
