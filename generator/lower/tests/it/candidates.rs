@@ -143,6 +143,6 @@ fn no_entry_addresses_a_child_by_another_id() {
     assert!(label.line().contains("skip: [read, update]"));
 
     let mapping = r#"resources: {alarm: {at: "/barns/{barn_id}/alarms"}}"#;
-    let messages = analyse(&case, mapping).err().expect("an error");
+    let messages = analyse(&case, mapping).expect_err("an error");
     assert!(messages.contains("returns the parent"), "{messages}");
 }
