@@ -2,7 +2,7 @@
 
 use super::printed;
 use super::shop::{Call, Response, Shop};
-use super::updates::vans;
+use super::updates::{shop, vans};
 use serde_json::{Value as Json, json};
 
 fn texts(count: usize) -> String {
@@ -25,7 +25,7 @@ fn a_write_that_fails_twice_by_chance_is_repeated() {
         ("PATCH", 500, true),
     ] {
         let mut failures = 0;
-        let shop = vans(&texts(3), &[], move |call| {
+        let shop = shop(&texts(3), false, move |call| {
             if call.method != method || !has_texts(call, &["text0", "text2"]) || failures == 2 {
                 return call.usual();
             }
@@ -35,7 +35,7 @@ fn a_write_that_fails_twice_by_chance_is_repeated() {
             }
             (status, json!({"message": "try later"}))
         });
-        let report = shop.project.json("van", 0);
+        let report = shop.project.json("shelf", 0);
         assert_eq!(report["passed"], 1, "{method} {status}: {report}");
         shop.assert_untouched();
     }
@@ -56,7 +56,7 @@ fn a_delete_that_fails_once_fails_no_type() {
 }
 
 fn refusing_a_pair(status: u16) -> Shop {
-    vans(&texts(8), &[], move |call| {
+    shop(&texts(8), false, move |call| {
         if has_texts(call, &["text1", "text6"]) {
             return (status, json!({"message": "not both"}));
         }
@@ -67,8 +67,8 @@ fn refusing_a_pair(status: u16) -> Shop {
 #[test]
 fn a_refused_combination_has_only_its_own_arguments() {
     let shop = refusing_a_pair(400);
-    let report = shop.project.json("van", 0);
-    let notes = report["resources"]["shop_van"]["notes"].to_string();
+    let report = shop.project.json("shelf", 0);
+    let notes = report["resources"]["shop_shelf"]["notes"].to_string();
     let pairs = ["`text1`, `text6`", "`text6`, `text1`"];
     let names_pair = |pair: &&str| notes.contains(&format!("refused this combination: {pair}. "));
     assert!(pairs.iter().any(names_pair), "{notes}");
@@ -82,8 +82,8 @@ fn a_refused_combination_has_only_its_own_arguments() {
 #[test]
 fn a_server_error_that_stays_is_no_conflict() {
     let shop = refusing_a_pair(500);
-    let report = shop.project.json("van", 1);
-    let steps = report["resources"]["shop_van"]["steps"]
+    let report = shop.project.json("shelf", 1);
+    let steps = report["resources"]["shop_shelf"]["steps"]
         .as_object()
         .unwrap();
     let mut failures = steps.values().filter_map(|step| step["failed"].get(0));
@@ -94,7 +94,7 @@ fn a_server_error_that_stays_is_no_conflict() {
     assert_eq!(detail.matches("`text").count(), 2, "{detail}");
 }
 
-/// Stores each decimal with six places. `keeps_removed` ignores a null.
+/// Stores each decimal with six places. `keeps_removed` ignores an empty `width`.
 fn with_decimals(keeps_removed: bool) -> Shop {
     let decimal = "{type: string, format: decimal, nullable: true}";
     let properties = ["width", "height", "depth", "weight", "least"]
@@ -102,7 +102,10 @@ fn with_decimals(keeps_removed: bool) -> Shop {
         .join(", ");
     vans(&properties, &[], move |call| -> Response {
         if let Some(body) = call.body.as_object_mut() {
-            body.retain(|name, value| !keeps_removed || name != "width" || !value.is_null());
+            let is_empty = |width: &Json| width.as_str().is_none_or(str::is_empty);
+            if keeps_removed && body.get("width").is_some_and(is_empty) {
+                body.remove("width");
+            }
             for value in body.values_mut() {
                 if let Some(number) = value.as_str().and_then(|text| text.parse::<f64>().ok()) {
                     *value = format!("{number:.6}").into();
@@ -156,7 +159,10 @@ fn the_value_of_a_further_read_is_seen_in_every_check() {
             "mapping.yaml",
             "version: 7\nresources: {van: {at: /vans, read: ['GET /vans/{id}', 'GET /vans/{id}/sign'], then: [{call: 'PUT /vans/{id}/sign', body: [comment]}]}}",
         );
-        let report = shop.project.json("van", i32::from(!is_removed));
+        let rules = "rules: [{match: 'van:comment', values: [first, second]}]";
+        shop.project.write("overrides.yaml", rules);
+        let words = "van --overrides overrides.yaml";
+        let report = shop.project.json(words, i32::from(!is_removed));
         let van = &report["resources"]["shop_van"];
         let removal = &van["arguments"]["comment"]["remove"];
         assert_eq!(van["unreturned"], json!([]), "{report}");

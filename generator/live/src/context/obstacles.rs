@@ -16,7 +16,7 @@ pub struct Obstacle {
     /// The arguments that the error names.
     pub arguments: Vec<String>,
     /// The arguments for which the test has held the create back, because a listed object has their values.
-    pub colliding: Vec<String>,
+    colliding: Vec<String>,
 }
 
 impl Context<'_> {
@@ -48,5 +48,12 @@ impl Context<'_> {
         let still_holds = obstacle.resource == test_plan.resource
             && !self.server.has_created(&test_plan.type_name);
         still_holds.then(|| obstacle.clone())
+    }
+
+    /// The first argument for which a create was held back, even if one with another value has worked.
+    pub fn colliding_argument(&self, test_plan: &TestPlan) -> Option<String> {
+        let obstacles = self.obstacles.borrow();
+        let obstacle = obstacles.get(&test_plan.type_name)?;
+        obstacle.colliding.first().cloned()
     }
 }

@@ -96,6 +96,7 @@ impl Lifecycle<'_> {
             "",
             Err(Box::new(Failure {
                 message,
+                has_occasion: true,
                 ..*failure
             })),
         );

@@ -89,6 +89,7 @@ impl Lifecycle<'_> {
         );
         let failure = Box::new(Failure {
             message,
+            has_occasion: true,
             ..failure.clone()
         })
         .of(&first.path);

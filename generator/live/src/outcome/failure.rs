@@ -91,6 +91,8 @@ pub struct Failure {
     pub colliding: Vec<String>,
     /// The arguments that fail only in one write, if there are several.
     pub combination: Vec<String>,
+    /// Whether `message` says when the write fails, which its request and response do not show.
+    pub has_occasion: bool,
 }
 
 impl Failure {
@@ -108,6 +110,7 @@ impl Failure {
             advice: Vec::new(),
             colliding: Vec::new(),
             combination: Vec::new(),
+            has_occasion: false,
         })
     }
 

@@ -30,16 +30,14 @@ impl Writer<'_> {
             return advice;
         };
         for target in targets {
-            let Some(obstacle) = self.context.obstacle(target) else {
-                continue;
-            };
             let type_name = analysis.short(&target.type_name);
-            for path in obstacle.arguments {
+            let obstacle = self.context.obstacle(target);
+            for path in obstacle.into_iter().flat_map(|obstacle| obstacle.arguments) {
                 if let Some(keys) = self.source_keys(target, &path) {
                     advice.rules.push((type_name.to_owned(), path, keys));
                 }
             }
-            if let Some(path) = obstacle.colliding.into_iter().next() {
+            if let Some(path) = self.context.colliding_argument(target) {
                 advice
                     .rules
                     .push((type_name.to_owned(), path, SHARED.to_owned()));

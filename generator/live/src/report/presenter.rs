@@ -38,7 +38,7 @@ impl Presenter<'_> {
             blamed: None,
             combination: failure.combination.clone(),
             detail: self.masked_line(&failure.message),
-            is_rejection: is_rejected && failure.culprit.is_none(),
+            is_rejection: is_rejected && failure.culprit.is_none() && !failure.has_occasion,
             operation: exchange.map(|sent| self.server.show_request(sent)),
             request: exchange.map(|sent| self.request_of(failure, sent)),
             response: exchange.map(|sent| self.response_of(failure, sent)),
