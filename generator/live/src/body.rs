@@ -234,6 +234,13 @@ pub fn as_pointer(unwraps: &str) -> String {
     PropertyPath::new(unwraps).to_pointer()
 }
 
+/// Whether a property path picks an element of a list by its position, as `aliases.0` does.
+pub fn has_index<T: AsRef<str>>(steps: impl IntoIterator<Item = T>) -> bool {
+    steps
+        .into_iter()
+        .any(|step| step.as_ref().parse::<usize>().is_ok())
+}
+
 /// Whether an envelope leads through a list or the object's own name, where the test does not look for values.
 pub fn is_opaque(envelope: &str) -> bool {
     let mut steps = envelope.split('/').skip(1).enumerate();

@@ -101,6 +101,29 @@ fn an_argument_that_no_read_shows_gets_no_default() {
 }
 
 #[test]
+fn an_argument_that_forces_replacement_is_not_read_from_a_position_in_a_list() {
+    let output = "plates: {type: array, readOnly: true, items: {type: string}}";
+    let shop = vans(output, &[], |call| {
+        let body = call.body.as_object_mut();
+        if let Some(plate) = body.and_then(|body| body.remove("plate")) {
+            call.body["plates"] = json!([plate]);
+        }
+        call.usual()
+    });
+    shop.project.edit_document(|document| {
+        let mut schema = document["components"]["schemas"]["Van"].clone();
+        schema["properties"]["plate"] = json!({"type": "string"});
+        schema["required"] = json!(["name", "plate"]);
+        document["paths"]["/vans"]["post"]["requestBody"] =
+            json!({"content": {"application/json": {"schema": schema}}});
+    });
+    let (report, lines) = fix(&shop, "");
+    assert_eq!(lines["plate"], json!({"read": "never"}), "{report}");
+    assert!(report.contains("`plates.0`; use `from` only"), "{report}");
+    assert!(report.contains("1 passed"), "{report}");
+}
+
+#[test]
 fn an_empty_object_proves_nothing_about_an_output_that_may_count_its_children() {
     let output = "seats: {type: integer}, load: {type: string, readOnly: true}";
     type Load = fn(&Json) -> String;

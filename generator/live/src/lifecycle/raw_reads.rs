@@ -204,6 +204,7 @@ impl Lifecycle<'_> {
         );
         let mut failure = Failure::new(Cause::NotRead, message).of(path);
         failure.place = Some(keys.clone());
+        failure.is_unsafe_to_read = self.test_plan.replaces(path) && body::has_index(keys);
         let attribute = self.test_plan.attribute(path)?;
         Some(
             match !attribute.is_readable() && is_stated(attribute, &["read"])

@@ -16,6 +16,8 @@ impl Outcome {
             (_, Some(Cell::Proven)) => true,
 
             (Cell::Failed(_) | Cell::Limited(_), Some(Cell::NotApplicable(_))) => true,
+            // Not reading such a value is the best that a provider can do.
+            (Cell::Failed(failure), Some(Cell::Limited(_))) if failure.is_unsafe_to_read => true,
             // An apply that failed now leaves the value to the server.
             (Cell::Failed(failure), Some(Cell::Limited(_))) => {
                 key.0 == Step::Remove && failure.cause == Cause::Rejected

@@ -85,6 +85,8 @@ pub struct Failure {
     pub reads: Option<[Json; 2]>,
     /// Where the raw read has a value that the provider does not read.
     pub place: Option<Steps>,
+    /// Whether a provider that read the value from `place` would replace the object when a list changes.
+    pub is_unsafe_to_read: bool,
     /// The resource's entries that the provider's diagnostic suggests.
     pub advice: Vec<Json>,
     /// The arguments for which the test has held a create back, because another object may have their values.
@@ -107,6 +109,7 @@ impl Failure {
             values: None,
             reads: None,
             place: None,
+            is_unsafe_to_read: false,
             advice: Vec::new(),
             colliding: Vec::new(),
             combination: Vec::new(),

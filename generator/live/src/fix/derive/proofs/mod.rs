@@ -8,13 +8,14 @@
 //! | Line | Observation | Only suggested if |
 //! | --- | --- | --- |
 //! | `create`, `read`, `delete`, `list`, `find`, `id` | The search has created an object, read its test values, and deleted it | |
-//! | `unwrap`, `wrap`, `from`, `to`, `as`, `type`, `undocumented`, `read: always`, an overlay action | A read has the test value there, or with that type | |
+//! | `unwrap`, `wrap`, `to`, `as`, `type`, `undocumented`, `read: always`, an overlay action | A read has the test value there, or with that type | |
+//! | `from` | A read has the test value there | It picks a list element by position, and the argument forces replacement. No test shows that the list never changes |
 //! | `update`, `then`, `etag`, `lock`, `on_conflict` | The provider's write failed or was ignored, and this one stored the value | A `PUT` for a working `PATCH` would have to send a value that no read returns |
 //! | `wait`, `consistency` | A task, a busy status, or a read that missed a new object | |
 //! | `gone` | The read of a deleted object returned it, and no invalid request did | |
 //! | `soft_delete` | The delete set the mark | An update sets it too, as with `archived` |
 //! | `equal`, `order`, `own` | A read has the test value in another spelling or order, or beside the server's own | |
-//! | `read: never` | The server accepted the value, and no read has it | A read has it as it was sent |
+//! | `read: never` | The server accepted the value, and no read has it, or only in a list for which `from` is only suggested | A property has it as it was sent |
 //! | `default: 19` | Two new objects had 19, and none with other arguments or another setting of its parent had another value | No read shows the argument; null is a state of its own; a new object has another value |
 //! | `default: server` | A new object had a value, and no removal restored it | A removal stores null |
 //! | `clear: reset` | A new object had a value. Removals are sent as before | |
@@ -49,6 +50,7 @@ enum Kind {
     Description,
     /// So is this one, which changes what users can write, or what a removal or a destroy does.
     Usage,
+    Location,
     Update,
     SoftDelete,
     NeverRead,
@@ -75,11 +77,12 @@ impl Kind {
             "default" => Self::Default,
             "required" => Self::Required,
             "computed" => Self::Computed,
+            "from" => Self::Location,
             "read" if value == "never" => Self::NeverRead,
             "sensitive" if value != true => Self::Unlisted,
             "clear" | "optional" | "own" | "replace" | "sensitive" | "type" => Self::Usage,
-            "as" | "equal" | "from" | "kept_by" | "order" | "read" | "reference" | "stable"
-            | "to" | "undocumented" | "volatile" => Self::Description,
+            "as" | "equal" | "kept_by" | "order" | "read" | "reference" | "stable" | "to"
+            | "undocumented" | "volatile" => Self::Description,
             _ => Self::Unlisted,
         }
     }

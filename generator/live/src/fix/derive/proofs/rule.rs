@@ -41,6 +41,7 @@ impl<'a> Evidence<'a> {
             let path = keys.get(1).map_or("", String::as_str);
             match Kind::of(keys, value) {
                 Kind::Description | Kind::Usage => None,
+                Kind::Location => self.against_location(path, value),
                 Kind::Update => self.against_put(value),
                 Kind::SoftDelete => self.against_soft_delete(value),
                 Kind::NeverRead => self.against_never_read(path),
@@ -50,6 +51,17 @@ impl<'a> Evidence<'a> {
                 Kind::Computed => self.against_computed(path),
                 Kind::Unlisted => Some("no test can prove such a line".to_owned()),
             }
+        })
+    }
+
+    /// The test object's list has only what its create sent. Other requests may add elements, in any position.
+    fn against_location(&self, path: &str, from: &Json) -> Option<String> {
+        let property = from.as_str().or(from["at"].as_str())?;
+        let forces_replacement =
+            is_argument(self.test_plan.attribute(path)?) && self.test_plan.replaces(path);
+        (forces_replacement && body::has_index(property.split(['.', '/']))).then(|| {
+            "that list may change on the server, and a plan would then replace the object"
+                .to_owned()
         })
     }
 

@@ -156,11 +156,7 @@ fn relocation(facts: &Facts, seen: &Sighting, keys: &[String]) -> Option<Need> {
     if relative.is_empty() {
         return None;
     }
-    let mut evidence = format!("responses have the value in `{}`", keys.join("."));
-    // The server may only have copied a create-only value into a list that it maintains.
-    if seen.attribute.replaces && relative.iter().any(|key| key == tree::FIRST) {
-        evidence += "; if that list changes on the server, a plan replaces the object";
-    }
+    let evidence = format!("responses have the value in `{}`", keys.join("."));
     let from = seen.fix("from", tree::spelled(relative), &evidence);
     // `from` alone may also move the property in requests, which `to` prevents.
     let to = tree::spelled(&seen.attribute.request_path());

@@ -81,6 +81,7 @@ impl Proposals<'_> {
         // The response has the value, but not where the provider reads it.
         if let Some(keys) = &failure.place {
             fixes.extend(derive::envelopes::by_name(keys, &self.table.token));
+            fixes.extend(self.unread_element(path, keys));
             fixes.extend(derive::relocations(
                 self.table,
                 self.analysis,

@@ -3,6 +3,7 @@
 //! | The response has | Line |
 //! | --- | --- |
 //! | `motto`, which the document has only in requests | `read: always` |
+//! | A create-only `alias` in the list `aliases` | `read: never` |
 //! | A property that the data source's schema lacks | `undocumented` |
 
 use super::Proposals;
@@ -38,6 +39,19 @@ impl Proposals<'_> {
         // Once it is read, a value that the server has filled in may show as drift, unless it is left to the server.
         let with_server_default = read.clone().and(&["attributes", path, "default"], "server");
         vec![read, with_server_default]
+    }
+
+    /// Proposes `read: never` for an argument that forces replacement, if responses have it in a list, at `keys`. A
+    /// `from` would plan a replacement as soon as another element takes that position.
+    pub(super) fn unread_element(&self, path: &str, keys: &[String]) -> Option<Fix> {
+        if !self.test_plan.replaces(path) || !body::has_index(keys) {
+            return None;
+        }
+        let evidence = format!(
+            "responses have the value in `{}`; use `from` only if that list never changes, or a plan replaces the object",
+            tree::spelled(keys)
+        );
+        Some(Fix::attribute(path, "read", "never", &evidence))
     }
 
     /// Proposes `undocumented` for the attributes that the data source `source` does not read.
