@@ -19,11 +19,22 @@ impl Lifecycle<'_> {
     /// Imports the test object under a second address, and records a failure for each avoidable change in its plan.
     pub(super) async fn import(&mut self) {
         self.is_importable = false;
-        if self.try_begin(Step::Import) && !self.outcome.has_failed(Step::Import, "") {
+        if self.try_begin(Step::Import) && !self.is_import_broken() {
             let address = format!("{}.imported", self.test_plan.type_name);
             let result = self.import_as(&address).await;
             self.fixture.terraform.forget(&address);
             self.record(Step::Import, "", result);
+        }
+    }
+
+    /// Whether an import has failed, unless the provider has stopped only for a larger configuration than the first. The
+    /// other arguments can then still be checked.
+    fn is_import_broken(&self) -> bool {
+        match self.outcome.cell(Step::Import, "") {
+            Some(Cell::Failed(failure)) => {
+                failure.cause != Cause::ProviderError || failure.config == self.base
+            }
+            _ => false,
         }
     }
 
