@@ -104,8 +104,11 @@ fn an_argument_that_no_read_shows_gets_no_default() {
 fn an_argument_that_forces_replacement_is_not_read_from_a_position_in_a_list() {
     let output = "plates: {type: array, readOnly: true, items: {type: string}}";
     let shop = vans(output, &[], |call| {
-        let body = call.body.as_object_mut();
-        if let Some(plate) = body.and_then(|body| body.remove("plate")) {
+        if call.method == "POST" {
+            let body = call.body.as_object_mut().expect("a body");
+            let Some(plate) = body.remove("plate") else {
+                return (400, json!({"plate": ["is required"]}));
+            };
             call.body["plates"] = json!([plate]);
         }
         call.usual()
@@ -121,6 +124,36 @@ fn an_argument_that_forces_replacement_is_not_read_from_a_position_in_a_list() {
     assert_eq!(lines["plate"], json!({"read": "never"}), "{report}");
     assert!(report.contains("`plates.0`; use `from` only"), "{report}");
     assert!(report.contains("1 passed"), "{report}");
+}
+
+#[test]
+fn a_stop_after_the_import_of_one_argument_leaves_the_others_checked() {
+    let sign = "sign: {type: object, writeOnly: true, \
+                properties: {front: {type: string}, back: {type: string}}}";
+    let shop = vans(sign, &[], |call| {
+        let body = call.body.as_object_mut();
+        let sign = body
+            .and_then(|body| body.remove("sign"))
+            .unwrap_or_default();
+        if sign["back"].is_string() {
+            return (400, json!({"message": "invalid"}));
+        }
+        if sign["front"].is_string() {
+            call.body["facade"] = sign["front"].clone();
+        }
+        call.usual()
+    });
+    shop.project.edit_document(|document| {
+        let item = &mut document["paths"]["/vans/{id}"];
+        let update = item.as_object_mut().and_then(|item| item.remove("patch"));
+        item["put"] = update.expect("an update");
+    });
+    let report = shop.project.json("van --explore", 1);
+    let van = &report["resources"]["shop_van"];
+    let failure = &van["steps"]["import"]["failed"][0];
+    assert_eq!(failure["cause"], "provider-error", "{report}");
+    let description = &van["arguments"]["description"];
+    assert_eq!(description["import"], "proven", "{report}");
 }
 
 #[test]
