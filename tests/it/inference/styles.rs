@@ -94,7 +94,7 @@ fn a_create_whose_id_nothing_yields_is_no_resource_and_says_why() {
         .find(|one| one.subject == "POST /CreateWidget");
     let reason = &skipped.expect("a reason").reason;
     assert!(
-        reason.contains("`POST /CreateWidget` neither takes nor returns the `id`"),
+        reason.contains("neither takes nor returns the `id` that `GET /GetWidgetInfo` needs"),
         "{reason}"
     );
 }
