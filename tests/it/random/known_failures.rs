@@ -119,12 +119,6 @@ pub struct KnownDraw {
 pub const KNOWN_DRAWS: &[KnownDraw] = &[
     KnownDraw {
         subject: "whole",
-        seed: 115_284_721,
-        kind: Kind::RemovedValueStays,
-        reason: "no request removes a member of an element that no read returns, after a warning in its create",
-    },
-    KnownDraw {
-        subject: "whole",
         seed: 9_001_323,
         kind: Kind::Error,
         reason: "an element's update stops for a readable secret that someone has set since the plan, and that it could keep",

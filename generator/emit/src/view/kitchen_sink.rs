@@ -3,6 +3,7 @@
 mod addresses;
 mod alone;
 mod paging;
+mod parts;
 mod plain;
 mod signing;
 mod then;
@@ -243,13 +244,7 @@ pub fn provider(text: &str) -> Provider {
             Argument::of("string".to_owned(), Some(Style::Commas)),
         )]
         .into(),
-        parts: [
-            (text.to_owned(), Part::File(text.to_owned())),
-            (format!("{text}2"), Part::Typed(text.to_owned())),
-            (format!("{text}3"), Part::Joined(text.to_owned())),
-            (format!("{text}5"), Part::Brackets),
-        ]
-        .into(),
+        parts: parts::each(text),
         content: Some(Whole::Text(text.to_owned())),
         answers: Some(Whole::Bytes(text.to_owned())),
         entries: Some(text.to_owned()),

@@ -123,6 +123,11 @@ fn a_reordered_list_whose_reads_omit_a_member_is_created() {
     WIDGETS_AND_TEAMS.require_passes(&[9_000_606]);
 }
 
+#[test]
+fn a_removed_member_that_no_read_has_shown_does_not_stay() {
+    WIDGETS_AND_TEAMS.require_passes(&[115_284_721]);
+}
+
 /// A removed create-only value, a first version, a value that became write-only, and an unreturned member of a
 /// substitute.
 #[test]
