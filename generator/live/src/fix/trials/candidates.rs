@@ -48,7 +48,9 @@ impl ResourceTest<'_, '_> {
                 let concerns_whole_object =
                     line.fix.attribute_path().is_none() || attribute_of(&key).is_none();
                 if concerns_whole_object {
-                    has_object_line_helped |= self.recheck_all(fallback.take()).await;
+                    let stays = self.recheck_all(fallback.take()).await;
+                    // `kept_by` only ends a stop of the provider, which does not hinder the experiment's raw requests.
+                    has_object_line_helped |= stays && line.fix.value_of("kept_by").is_none();
                 }
             }
         }
