@@ -23,6 +23,8 @@ pub struct Options {
     /// The type names on the command line; empty for all.
     pub named: BTreeSet<String>,
     pub keeps_log: bool,
+    /// Whether the run writes its lines into the mapping (`--fix`).
+    pub writes_lines: bool,
     /// Empty without `--fix`.
     pub searches: Searches,
 }

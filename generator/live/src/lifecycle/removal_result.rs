@@ -134,7 +134,9 @@ impl Lifecycle<'_> {
     /// The cell for a value that has stayed without a fault of the provider.
     fn kept_cell(&self, removal: &Removal) -> Cell {
         let is_name = self.test_plan.name.as_deref() == Some(removal.path);
-        if is_name && !self.may_clear_name(removal.path) {
+        // A provider may keep a removed name, so only `--fix`, which can write the line, tries to do better.
+        let needs_line = self.context.options.writes_lines && self.may_clear_name(removal.path);
+        if is_name && !needs_line {
             Cell::not_applicable("the object keeps its name when that is removed")
         } else if removal.origin == Origin::Generated {
             Cell::not_applicable("the server generates it, and keeps it when it is removed")

@@ -382,6 +382,7 @@ fn options(
     Ok(Options {
         searches,
         keeps_log: arguments.live.log.is_some(),
+        writes_lines: arguments.live.fix,
         url: url.to_owned(),
         timeout: Duration::from_secs(arguments.timeout.unwrap_or(TIMEOUT).into()),
         most_requests: arguments.live.max_requests,

@@ -68,7 +68,7 @@ resources:
     delete: DeleteWidget
     parameters: [id]
     import: '{id}'
-    attributes: {id: {computed: true}, name: {optional: true}}";
+    attributes: {id: {computed: true}}";
     shop.project.write("mapping.yaml", mapping);
     assert_eq!(shop.project.json("", 0)["passed"], 1);
     shop.assert_untouched();
