@@ -13,6 +13,7 @@ mod fix;
 mod hooks;
 mod html_report;
 mod in_use;
+mod kept_keys;
 mod kept_lines;
 mod keywords;
 mod leftovers;

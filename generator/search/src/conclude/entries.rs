@@ -63,10 +63,19 @@ pub trait Entries {
             .unwrap_or_else(|| self.named(if is_shown { &key.name } else { "id" }))
     }
 
+    /// The attribute with which `step` sends `key`.
+    fn key_in(&self, _step: &Step, key: &Key) -> String {
+        self.key(key)
+    }
+
     /// Builds the request of the step `name`, such as `read`. A read without a key becomes a `list` with `where`.
     fn request_of(&self, name: &str, step: &Step) -> Json {
         let structure = self.structure();
-        let mut entry = step.request(&|steps| self.attribute(steps), &|key| self.key(key), None);
+        let mut entry = step.request(
+            &|steps| self.attribute(steps),
+            &|key| self.key_in(step, key),
+            None,
+        );
         if let ("read", None, Some(place)) = (name, step.call.key(), &structure.listed_key) {
             entry["list"] = entry
                 .as_object_mut()
@@ -92,7 +101,7 @@ pub trait Entries {
         let own = Vec::from_iter(places.iter().map(source));
         let mut entry = step.request(
             &|steps| self.attribute(steps),
-            &|key| self.key(key),
+            &|key| self.key_in(step, key),
             Some(&own),
         );
         entry["when"] = "update".into();

@@ -7,7 +7,7 @@
 //!
 //! | Line | Observation | Only suggested if |
 //! | --- | --- | --- |
-//! | `create`, `read`, `delete`, `list`, `find`, `id` | The search has created an object, read its test values, and deleted it | |
+//! | `create`, `read`, `delete`, `list`, `find`, `id` | The search has created an object, read its test values, and deleted it. An id that has worked stays the key, also if a name has the same value (`search/lines/kept_key`) | |
 //! | `unwrap`, `wrap`, `to`, `as`, `type`, `undocumented`, `read: always`, an overlay action | A read has the test value there, or with that type | |
 //! | `from` | A read has the test value there | It picks a list element by position, and the argument forces replacement. No test shows that the list never changes |
 //! | `update`, `then`, `etag`, `lock`, `on_conflict` | The provider's write failed or was ignored, and this one stored the value | A `PUT` for a working `PATCH` would have to send a value that no read returns |
@@ -23,7 +23,7 @@
 //! | `optional` | A create without it worked, and an update set and cleared it | |
 //! | `required` | A create without it was rejected | Only updates need it |
 //! | `computed` | No write stored it, and the server chose a value | A write has stored it |
-//! | `replace` | An update was rejected, and a create stored the same value | An update has worked (`trials/conclusion`) |
+//! | `replace` | An update was rejected, and a create stored the same value. Or the id of a new object repeats the argument, and a rename fails | An update has worked (`trials/conclusion`) |
 //! | `volatile: true` | It changed in an update of another argument | |
 //! | `volatile: {with: name}` | It stayed in an update of each other argument | It is no id, name or address (`outputs`) |
 //! | `stable` | It stayed in an update of each argument | It is no id, name or address (`outputs`) |

@@ -10,12 +10,14 @@
 //! | Where does a new object's id come from? | `id`, `find`, `computed` | `id` |
 //! | Do some arguments need a request of their own? | `then`, `replace` | `setters` |
 //! | How does a read show that the object is deleted? | `gone`, `soft_delete` | `derive::gone` |
+//! | Is the model's id as good a key as the name that was sent? | `replace` | `kept_key` |
 //! | Which attribute holds a key or a path parameter? | | `names` |
 //!
 //! Where a function takes an optional `resource`, `None` means that the model has nothing yet, so every fix is needed.
 
 mod envelopes;
 mod id;
+mod kept_key;
 mod names;
 mod requests;
 mod setters;
@@ -93,6 +95,7 @@ impl<'a> Lines<'a> {
         // `then` for arguments with a request of their own, and `replace` for the key that finds the object there.
         fixes.extend(self.setters(analysis, resource));
         fixes.extend(self.replacing_key(resource));
+        fixes.extend(self.replacing_name(resource));
         fixes.extend(gone::of_search(self.structure, resource));
         // A missing list alone is no reason to change a model that works.
         let lacks_list = resource.is_none_or(|resource| resource.operations.list.is_none());

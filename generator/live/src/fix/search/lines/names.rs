@@ -34,6 +34,10 @@ impl Entries for Lines<'_> {
         }
     }
 
+    fn key_in(&self, step: &Step, key: &Key) -> String {
+        self.kept_key(step).unwrap_or_else(|| self.key(key))
+    }
+
     /// The model's attribute for `key`, if the model already reads or deletes by that key with the same operation.
     fn assigned(&self, key: &Key) -> Option<String> {
         let resource = self.inferred?;

@@ -65,8 +65,9 @@ impl Lines<'_> {
         };
         let found = step.found;
         let selects_object = match found.call.key() {
-            Some(key) => key_attribute(found, resource, operation)
-                .is_some_and(|attribute| self.holds_key(resource, &attribute, key)),
+            Some(key) => key_attribute(found, resource, operation).is_some_and(|attribute| {
+                self.holds_key(resource, &attribute, key) || self.kept_key(found) == Some(attribute)
+            }),
             // A read without a key is a list, in which the model must select the object (`among`). It must
             // also look as deep as the search did: at `rows.*.entry`, and not at the whole row.
             None if step.name == "read" => {
