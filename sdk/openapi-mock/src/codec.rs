@@ -101,7 +101,11 @@ pub(crate) fn with_brackets(
         let declared = exploded
             .iter()
             .find(|object| schema.property(object).has(&name));
-        let owner = declared.or(exploded.first()).filter(|_| !schema.has(&name));
+        let owner = if schema.has(&name) {
+            None
+        } else {
+            declared.or(exploded.first())
+        };
         let separator = encodings[&name]["x-mock-separator"].as_str();
         match (owner, separator) {
             (Some(object), _) => named.push((format!("{object}[{name}]"), text)),

@@ -103,7 +103,7 @@ fn frame(api: &Api) -> Value {
 
 /// The encodings of a form's objects that a server cannot recognise by their fields.
 fn object_encodings(api: &Api, media: &MediaType) -> Vec<(String, Value)> {
-    let Some(form) = media.schema.as_ref().filter(|_| media.is_form()) else {
+    let (Some(form), true) = (&media.schema, media.is_form()) else {
         return Vec::new();
     };
     let encoding = |field: &Property| {

@@ -87,7 +87,7 @@ fn extended<'a>(
     let source = sources.file(overlay);
     let extends = source.tree.get("extends").and_then(Tree::as_str);
     // A single document is meant in any case: `extends` often has the URL from which it was downloaded.
-    let Some(extends) = extends.filter(|_| documents.len() > 1) else {
+    let (Some(extends), 2..) = (extends, documents.len()) else {
         return documents.iter_mut().collect();
     };
     let wanted = base_uri(&source, Some(&source.tree)).and_then(|base| base.join(extends).ok());

@@ -94,8 +94,8 @@ impl Lifecycle<'_> {
     pub(super) fn locate_value(&self, step: Step, path: &str, [before, after]: [&Json; 2]) -> Seen {
         let value = body::get(&self.subject.config, path);
         let [old, new] = [before, after].map(|read| self.decoded(read, path));
-        if !new.is_null() && (self.shows(path, &new, value) || new != old && !body::is_blank(&new))
-        {
+        let has_changed = new != old && !body::is_blank(&new);
+        if !new.is_null() && (self.shows(path, &new, value) || has_changed) {
             return Seen::Read;
         }
         let tracer = self.tracer(path, value);

@@ -76,8 +76,8 @@ fn has_login_without_scheme(text: &str) -> bool {
                 port.parse::<u16>().is_ok()
             });
         let is_oracle = login.starts_with("jdbc:") && login.contains('/');
-        !login.contains("://")
-            && (is_oracle || is_database && login.contains(':') && !login.ends_with(':'))
+        let has_password = is_database && login.contains(':') && !login.ends_with(':');
+        !login.contains("://") && (is_oracle || has_password)
     })
 }
 

@@ -70,7 +70,10 @@ impl Names {
     pub fn address(&self, text: &str) -> String {
         let address = text.trim().to_owned();
         let is_path = address.starts_with(['/', '.']);
-        match self.origin.as_ref().filter(|_| is_path) {
+        if !is_path {
+            return address;
+        }
+        match &self.origin {
             // The origin's variables may have no attributes, so the user must configure the URL.
             Some(origin) if origin.contains('{') => String::new(),
             Some(origin) => format!("{origin}{}", address.trim_start_matches('.')),
