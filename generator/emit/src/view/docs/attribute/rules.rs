@@ -66,6 +66,10 @@ fn effect_on_element(attribute: &Attribute) -> Option<String> {
 /// The values of an enum, unless the description quotes those and no others.
 fn allowed_values(attribute: &Attribute) -> Option<String> {
     let all = sample::allowed(attribute)?;
+    // The only allowed value of a secret is the secret.
+    if attribute.sensitive && all.len() == 1 {
+        return None;
+    }
     // The empty string stands for no value, which a configuration says by omitting the argument.
     let values = all
         .iter()
