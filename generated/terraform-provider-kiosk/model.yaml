@@ -2455,8 +2455,6 @@ resources:
     import:
     - id
     on_destroy: delete
-    writes:
-      exact: true
     schema_version: 0
     hooks:
     - after_delete
@@ -2500,8 +2498,6 @@ resources:
       because: '`id` fills `{millId}`'
     - rule: wait.none
       because: no status code or status property indicates an asynchronous operation
-    - rule: writes.exact
-      because: otherwise a destroy ignores an error that `POST /mills/{millId}/stop` reports with a 200 or a 404
     - rule: lock.entry
       because: '`delete` is `effde4b6`, `etag` is `3075225d`, `provider.parameters` is `eb04a97b`, `templates` is `0ba4b71e`, `then` is `30fc866a`'
   kiosk_notice:

@@ -43,6 +43,7 @@ const UNUSED: &[(&str, &str)] = &[
     ("Operation::scim", "see `api_quirks::standards`"),
     ("content::exploded", "see `api_quirks::standards`"),
     ("content::bracketed", "see `api_quirks::standards`"),
+    ("Binding::inexact_writes", "see `api_quirks::applies`"),
     ("Binding::twins", "see `sweep::twins`"),
     ("Binding::constraints", "see `convergence::argument_rules`"),
     ("Constraint::of", "see `convergence::argument_rules`"),

@@ -80,7 +80,7 @@ pub(crate) fn binding(resource: &model::Resource) -> declared::Binding {
         polls: polls(&resource.polls),
         refreshes_from_list: resource.refreshes_from_list,
         keeps_omitted: resource.writes.keeps_omitted,
-        has_exact_writes: resource.writes.exact,
+        has_inexact_writes: !resource.writes.is_exact(),
         max_properties: resource.writes.max_properties,
         read_only: texts(&resource.writes.read_only),
         ..declared::Binding::new()

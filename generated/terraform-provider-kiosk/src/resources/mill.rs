@@ -44,8 +44,7 @@ static BINDING: Binding = Binding::new()
         after_delete(delete("/mills/{millId}/drawer").body(Body::None)),
     ])
     .key("id")
-    .import_id("{id}")
-    .exact_writes();
+    .import_id("{id}");
 
 /// The hand-written hooks of this resource.
 #[rustfmt::skip]

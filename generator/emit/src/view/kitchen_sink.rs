@@ -322,7 +322,7 @@ pub fn provider(text: &str) -> Provider {
         .collect(),
         polls: vec![waiting::poll(text)],
         writes: Writes {
-            exact: true,
+            exact: Some(false),
             keeps_omitted: true,
             max_properties: Some(1),
             read_only: vec![format!("/{text}")],

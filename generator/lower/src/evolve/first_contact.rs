@@ -40,9 +40,10 @@ pub(super) fn note(previous: &Provider, model: &Provider, sink: &mut Sink) {
 fn newly_exact<'a>(previous: &Provider, model: &'a Provider) -> Option<&'a str> {
     let was_exact = |type_name: &str| {
         let locked = previous.resources.get(type_name);
-        locked.is_none_or(|one| one.writes.exact)
+        locked.is_none_or(|locked| locked.writes.is_exact())
     };
-    let mut exact = model.resources.iter().filter(|(_, one)| one.writes.exact);
-    let (type_name, _) = exact.find(|(type_name, _)| !was_exact(type_name))?;
+    let mut resources = model.resources.iter();
+    let (type_name, _) = resources
+        .find(|(type_name, resource)| resource.writes.is_exact() && !was_exact(type_name))?;
     Some(type_name)
 }

@@ -203,10 +203,6 @@ rows:
         patch:
           requestBody: {content: {application/json: {schema: {type: object, maxProperties: 1, properties: {name: *text, heat: *number}}}}}
           responses: {"200": *found}
-  request-before-the-delete:
-    shows: [writes.exact]
-    paths: {"/kilns/{id}/cool": {parameters: *id, post: *bare}}
-    mapping: {resources: {kiln: {then: [{call: "POST /kilns/{id}/cool", when: before_delete}]}}}
   id-in-the-task:
     shows: [identity.task]
     paths:

@@ -1,6 +1,7 @@
 //! The format version of a serialized model, and the release that wrote it. They describe the file, so they are no fields of
 //! [`Provider`].
 
+use super::migration::LAST_WITH_INEXACT_DEFAULT;
 use super::{Provider, format_4};
 use serde::de::value::{MapAccessDeserializer, StrDeserializer};
 use serde::de::{DeserializeSeed, Error, MapAccess, Visitor};
@@ -59,6 +60,9 @@ impl<'de> Visitor<'de> for FileVisitor {
         let mut model = Provider::deserialize(MapAccessDeserializer::new(&mut entries))?;
         if entries.format <= format_4::VERSION {
             format_4::migrate(&mut model).map_err(Error::custom)?;
+        }
+        if entries.format <= LAST_WITH_INEXACT_DEFAULT {
+            model.migrate_exact_writes();
         }
         model.migrate(entries.release.as_deref());
         Ok(model)

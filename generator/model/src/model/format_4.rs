@@ -151,7 +151,9 @@ fn assign_writes(
         writes, reasons, ..
     }: &mut Resource,
 ) -> Result<(), Damaged> {
-    writes.exact |= has(reasons, "writes.exact");
+    if has(reasons, "writes.exact") {
+        writes.exact = Some(true);
+    }
     writes.keeps_omitted |= has(reasons, "update.keeps_omitted");
     if let Some(limit) = parsed(reasons, "update.max_properties", |text| text.parse().ok())?.first()
     {

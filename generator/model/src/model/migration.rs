@@ -5,6 +5,7 @@
 //! | Names no release, as up to 0.1.6 | Its token requests without placeholders |
 //! | Is from 0.1.7 | The safeguards that this release chose by the mapping's version |
 //! | May be from before digests, as up to 0.1.1 | Unknown digests, under which no mapping key counts as edited |
+//! | Has format 5 or less | `writes.exact: false` where it lacks `true` and that changes a request |
 //! | Has a mapping version before 7 | Its provider arguments marked as kept, since other rules have chosen them |
 //!
 //! A stored `mapping_version` selects only this migration, and the note of `evolve/first_contact.rs` in `gen-lower`.
@@ -18,6 +19,9 @@ pub const ONE_BEHAVIOUR: u8 = 7;
 
 /// The newest mapping version of the releases that stored no digests.
 const LAST_WITHOUT_DIGESTS: u8 = 4;
+
+/// The newest format in which an absent `writes.exact` means `false`.
+pub(super) const LAST_WITH_INEXACT_DEFAULT: u64 = 5;
 
 impl Provider {
     /// `release` is the model's `gen_version`.
@@ -35,6 +39,13 @@ impl Provider {
         if self.is_from_earlier_rules() {
             let names = self.settings().into_iter().map(|one| one.name.to_owned());
             self.extensions.kept_settings = names.collect();
+        }
+    }
+
+    pub(super) fn migrate_exact_writes(&mut self) {
+        for resource in self.resources.values_mut() {
+            let is_off = resource.writes.exact != Some(true) && resource.depends_on_exact_writes();
+            resource.writes.exact = is_off.then_some(false);
         }
     }
 

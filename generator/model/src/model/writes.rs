@@ -6,9 +6,9 @@ use serde::{Deserialize, Serialize};
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default, deny_unknown_fields)]
 pub struct Writes {
-    /// Requests leave out what the plan does not change, and those around the delete must succeed.
-    #[serde(skip_serializing_if = "is_false")]
-    pub exact: bool,
+    /// `false` if the mapping has `exact_writes: false`, and otherwise absent.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub exact: Option<bool>,
     /// The update has a full body, and the document shows that the server keeps what that omits.
     #[serde(skip_serializing_if = "is_false")]
     pub keeps_omitted: bool,
@@ -18,4 +18,10 @@ pub struct Writes {
     /// The JSON pointers of the read-only properties that have no attribute, and that updates do not send back.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub read_only: Vec<String>,
+}
+
+impl Writes {
+    pub fn is_exact(&self) -> bool {
+        self.exact.unwrap_or(true)
+    }
 }

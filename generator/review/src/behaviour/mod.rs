@@ -6,7 +6,7 @@
 //!
 //! Records store the result, so a change of a name or a spelling in this folder makes them stale.
 //!
-//! A field that older records lack is compared only with a record that has it (`RECENT_FIELDS`).
+//! A field that older records lack is compared only with a record that has it (`respell_as_accepted`).
 
 mod attributes;
 mod canonical;
@@ -16,7 +16,7 @@ mod recorded;
 mod table;
 
 pub use fields::{Fields, is_digest};
-pub use recorded::RECENT_FIELDS;
+pub use recorded::respell_as_accepted;
 
 use crate::decisions::{Definition, Managed, Unmanaged};
 use attributes::Objects;
@@ -185,7 +185,9 @@ impl<'a> Behaviour<'a> {
                 parts.insert(row.to_owned(), fields::of(operation));
             }
         }
-        parts.insert(SETTINGS.to_owned(), fields::of(settings));
+        let mut settings = fields::of(settings);
+        settings.extend(recorded::exact_writes(managed.resource));
+        parts.insert(SETTINGS.to_owned(), settings);
         parts
     }
 

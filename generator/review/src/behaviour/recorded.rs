@@ -29,6 +29,8 @@ pub fn take_of_resource(resource: &mut Resource) -> Recorded {
     let switches = crate::digest::switches(&resource.operations);
     resource.operations = resource.operations.without_roles();
     let writes = &mut resource.writes;
+    // `exact_writes` has it.
+    writes.exact = None;
     let limit = writes.max_properties.take().map(|limit| limit.to_string());
     let read_only = match take(&mut writes.read_only).join("`, `") {
         none if none.is_empty() => None,
@@ -38,7 +40,6 @@ pub fn take_of_resource(resource: &mut Resource) -> Recorded {
     };
     vec![
         ("mapping.sets", one_or_all(switches)),
-        ("writes.exact", json!(take(&mut writes.exact))),
         (
             "update.keeps_omitted",
             json!(take(&mut writes.keeps_omitted)),
@@ -106,7 +107,7 @@ pub fn take_of_attribute(attribute: &mut Attribute) -> Recorded {
 
 /// The fields that records up to 0.2.0 lack. Each is stored for every attribute to which it can apply, also if it is false, so a
 /// record without it is an older one.
-pub const RECENT_FIELDS: [&str; 2] = [NEVER_READ, STAYS_WHEN_REMOVED];
+const RECENT_FIELDS: [&str; 2] = [NEVER_READ, STAYS_WHEN_REMOVED];
 const NEVER_READ: &str = "never_read";
 const STAYS_WHEN_REMOVED: &str = "stays_when_removed";
 
@@ -125,6 +126,28 @@ pub fn recent_fields(attribute: &Attribute) -> Fields {
         );
     }
     fields
+}
+
+const EXACT_WRITES: &str = "writes.exact";
+
+/// `false` wherever the mapping has it, and `true` only where `false` would change a request.
+pub fn exact_writes(resource: &Resource) -> Option<(String, Json)> {
+    let is_exact = resource.writes.is_exact();
+    let is_recorded = !is_exact || resource.depends_on_exact_writes();
+    is_recorded.then(|| (EXACT_WRITES.to_owned(), json!(is_exact)))
+}
+
+/// Spells the present fields as the accepted ones do, where both mean the same. Records up to 0.2.0 omit a `false`
+/// `writes.exact`, and have `true` for more resources.
+pub fn respell_as_accepted(accepted: &Fields, present: &mut Fields) {
+    present.retain(|field, _| {
+        accepted.contains_key(field) || !RECENT_FIELDS.contains(&field.as_str())
+    });
+    match (accepted.get(EXACT_WRITES), present.get(EXACT_WRITES)) {
+        (None, Some(Json::Bool(false))) => present.remove(EXACT_WRITES),
+        (Some(Json::Bool(true)), None) => present.insert(EXACT_WRITES.to_owned(), json!(true)),
+        _ => None,
+    };
 }
 
 /// The addresses of the arguments whose handling is not what their names suggest. Records up to 0.2.0 have none, because

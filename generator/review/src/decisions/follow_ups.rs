@@ -115,14 +115,9 @@ impl<'a> Trigger<'a> {
                 return Self::Updatable;
             }
         }
-        let is_exact = resource.writes.exact;
         for address in then.carried() {
             let is_attribute = resource.attributes.find(address).is_some();
-            let name = if is_exact && is_attribute {
-                address
-            } else {
-                top(address)
-            };
+            let name = if is_attribute { address } else { top(address) };
             if resource.attributes.find(name).is_some() && !addresses.contains(&name) {
                 addresses.push(name);
             }

@@ -118,7 +118,7 @@ fn update(managed: Managed<'_>) -> Decided<'_> {
             .add_details(request::of_parent(call, "with the changed element"));
     }
     let is_listed_patch = call.method == Method::Patch && matches!(call.body, Body::Only(_));
-    if is_listed_patch && resource.writes.exact {
+    if is_listed_patch && resource.writes.is_exact() {
         decided
             .row
             .add_details(["may leave out arguments that do not change".to_owned()]);
@@ -370,9 +370,9 @@ fn settings(managed: Managed<'_>) -> Vec<Row> {
         );
         add("hooks", text, json!(resource.hooks));
     }
-    if resource.writes.exact {
-        let text = "exact_writes is on: requests leave out unchanged values, and a destroy stops if a request that must precede the delete fails";
-        add("exact_writes", text.to_owned(), json!(true));
+    if !resource.writes.is_exact() {
+        let text = "exact_writes is off: a PATCH sends all that it lists, a full update sends unchanged secrets, and a destroy goes on after a 404 or a reported error of a request before the delete";
+        add("exact_writes", text.to_owned(), json!(false));
     }
     if waiting.ignores_status {
         let text = "wait is none: no status of the object delays or fails a write";

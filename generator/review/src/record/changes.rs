@@ -4,7 +4,7 @@
 //! accepted without parts, in format 1, is judged by the digests of its rows.
 
 use super::{Accepted, covers_model};
-use crate::behaviour::{Fields, Parts, RECENT_FIELDS, differing};
+use crate::behaviour::{Fields, Parts, differing, respell_as_accepted};
 use crate::prose;
 use crate::row::{Label, Row};
 use gen_lower::report::one_line;
@@ -45,7 +45,7 @@ type Pair<'a> = (Option<&'a Accepted>, Option<&'a Accepted>);
 
 impl Change {
     pub(crate) fn between(accepted: &[Accepted], rows: &[Row], mut parts: Parts) -> Vec<Self> {
-        drop_unrecorded(accepted, &mut parts);
+        respell(accepted, &mut parts);
         let has_parts = covers_model(accepted);
         let present = if has_parts {
             Accepted::all(rows.iter(), parts)
@@ -102,13 +102,11 @@ impl Change {
     }
 }
 
-/// Removes the fields that the release which has accepted a part did not record.
-fn drop_unrecorded(accepted: &[Accepted], parts: &mut Parts) {
+/// Gives each part the fields that the release which has accepted it would have recorded.
+fn respell(accepted: &[Accepted], parts: &mut Parts) {
     for line in accepted {
         if let (Some(before), Some(now)) = (&line.model, parts.get_mut(&line.row)) {
-            now.retain(|field, _| {
-                before.contains_key(field) || !RECENT_FIELDS.contains(&field.as_str())
-            });
+            respell_as_accepted(before, now);
         }
     }
 }

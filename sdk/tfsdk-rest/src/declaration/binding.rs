@@ -102,8 +102,8 @@ pub struct Binding {
     pub ignores_status: bool,
     /// Whether the server keeps the properties that a full update omits.
     pub keeps_omitted: bool,
-    /// Whether requests leave out what the plan does not change.
-    pub has_exact_writes: bool,
+    /// Whether the mapping has `exact_writes: false`.
+    pub has_inexact_writes: bool,
     /// The most properties in one partial update.
     pub max_properties: Option<usize>,
     /// The JSON pointers of read-only properties without an attribute.
@@ -151,7 +151,7 @@ impl Binding {
             refreshes_from_list: false,
             ignores_status: false,
             keeps_omitted: false,
-            has_exact_writes: false,
+            has_inexact_writes: false,
             max_properties: None,
             read_only: &[],
             unused_updates: None,
@@ -382,10 +382,10 @@ impl Binding {
         self
     }
 
-    /// Makes requests leave out what the plan does not change. A request around the delete must then succeed like any
-    /// other write.
-    pub const fn exact_writes(mut self) -> Self {
-        self.has_exact_writes = true;
+    /// Makes a `PATCH` send all that its body lists, and a full update its unchanged secrets. A request before the delete
+    /// may then fail with a 404, or with an error in a 200.
+    pub const fn inexact_writes(mut self) -> Self {
+        self.has_inexact_writes = true;
         self
     }
 

@@ -34,6 +34,26 @@ async fn a_failed_request_before_the_delete_stops_it() {
     }
 }
 
+#[tokio::test]
+async fn an_error_in_a_200_after_the_delete_fails_the_destroy() {
+    let mut document = document("patch", json!({}), json!({}));
+    add(&mut document, "post", "purge", Json::Null);
+    for (keys, succeeds) in [
+        ("}]", false),
+        ("}], exact_writes: false", false),
+        (", gone: [{status: 200, body: {message: idle}}]}]", true),
+    ] {
+        let entry = format!("then: [{{when: delete, call: 'POST /widgets/{{id}}/purge'{keys}");
+        let respond = |server: &mut Server, request: &Request| match request.path() {
+            "/widgets/1/purge" => Response::new(200, json!({"success": false, "message": "idle"})),
+            _ => server.respond(request),
+        };
+        let mut bench = bench(&document, (7, &entry), respond).await;
+        bench.converges(&json!({"name": "a"})).await;
+        assert_eq!(bench.destroy().await.is_ok(), succeeds, "{entry}");
+    }
+}
+
 /// A widget whose backup, and no other write, returns the id of a task. That task fails.
 async fn with_a_failing_backup(when: &str) -> Bench {
     let mut document = document("patch", json!({}), json!({}));

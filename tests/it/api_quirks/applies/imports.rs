@@ -2,7 +2,8 @@
 
 use super::*;
 
-async fn imported_gates() -> Bench {
+/// `more` follows the entry.
+async fn imported_gates(more: &str) -> Bench {
     let document = document(
         "",
         json!({"gates": ["string"]}),
@@ -10,7 +11,7 @@ async fn imported_gates() -> Bench {
     );
     let mut bench = bench(
         &document,
-        (6, "attributes: {gates: {own: listed}}"),
+        (6, &format!("attributes: {{gates: {{own: listed}}}}{more}")),
         Server::respond,
     )
     .await;
@@ -21,26 +22,28 @@ async fn imported_gates() -> Bench {
 
 #[tokio::test]
 async fn a_partly_owned_create_only_list_is_read_and_compared() {
-    let mut bench = imported_gates().await;
-    assert_eq!(
-        bench.core.state(WIDGET).unwrap().get("/gates"),
-        json!(["dock", "yard"])
-    );
-    for (gates, action) in [
-        (json!(["dock", "yard"]), Action::NoOp),
-        (json!(["dock"]), Action::NoOp),
-        (json!(["dock", "vault"]), Action::Replace),
-    ] {
-        bench
-            .plan(&json!({"name": "a", "gates": gates}))
-            .await
-            .expect(action);
+    for more in ["", ", exact_writes: false"] {
+        let mut bench = imported_gates(more).await;
+        assert_eq!(
+            bench.core.state(WIDGET).unwrap().get("/gates"),
+            json!(["dock", "yard"])
+        );
+        for (gates, action) in [
+            (json!(["dock", "yard"]), Action::NoOp),
+            (json!(["dock"]), Action::NoOp),
+            (json!(["dock", "vault"]), Action::Replace),
+        ] {
+            bench
+                .plan(&json!({"name": "a", "gates": gates}))
+                .await
+                .expect(action);
+        }
     }
 }
 
 #[tokio::test]
 async fn a_configuration_without_that_list_keeps_the_object() {
-    let (mut bench, config) = (imported_gates().await, json!({"name": "a"}));
+    let (mut bench, config) = (imported_gates("").await, json!({"name": "a"}));
     let plan = bench.plan(&config).await;
     assert_has(
         &text_of(&plan.expect(Action::Update).warnings),

@@ -2,6 +2,9 @@
 
 use super::*;
 
+/// What follows an entry in the tests of a behaviour that `exact_writes` does not change.
+const EITHER_WAY: [&str; 2] = ["", ", exact_writes: false"];
+
 #[tokio::test]
 async fn a_stated_patch_keeps_the_change_of_another_writer() {
     let properties = json!({"note": "string", "mode": "string"});
@@ -28,6 +31,52 @@ async fn a_stated_patch_keeps_the_change_of_another_writer() {
         assert_eq!(warnings.unwrap(), "");
         assert_eq!(bench.bodies("PATCH /widgets/1"), [sent], "{version} {body}");
     }
+}
+
+#[tokio::test]
+async fn without_exact_writes_a_patch_has_all_that_it_lists() {
+    let properties = json!({"note": "string", "mode": "string"});
+    let document = document("patch", properties.clone(), properties);
+    let entry = "update: {body: [note, mode]}, exact_writes: false";
+    let mut bench = bench(&document, (7, entry), Server::respond).await;
+    for note in ["one", "two"] {
+        let config = json!({"name": "a", "note": note, "mode": "on"});
+        bench.converges(&config).await;
+    }
+    let sent = json!({"note": "two", "mode": "on"});
+    assert_eq!(bench.bodies("PATCH /widgets/1"), [sent]);
+}
+
+#[tokio::test]
+async fn without_exact_writes_a_put_repeats_an_unchanged_secret() {
+    let document = document("put", json!({"password": "string"}), json!({}));
+    let entry = "attributes: {password: {write_only: true, version: password_version}}, exact_writes: false";
+    let mut bench = bench(&document, (7, entry), Server::respond).await;
+    for name in ["a", "b"] {
+        let config = json!({"name": name, "password": "hush", "password_version": 1});
+        bench.converges(&config).await;
+    }
+    assert_eq!(bench.bodies("PUT /widgets/1")[0]["password"], "hush");
+}
+
+#[tokio::test]
+async fn a_json_patch_with_an_expression_replaces_the_whole_map() {
+    let text = json!({"type": "string"});
+    let properties = json!({"stages": {"=": {"type": "object", "additionalProperties": text}}});
+    let document = document("patch", properties.clone(), properties);
+    let respond = |server: &mut Server, request: &Request| {
+        if request.method() == "PATCH" {
+            server.widget["stages"] = request.json()[0]["value"].clone();
+        }
+        server.respond(request)
+    };
+    let entry = "update: {body: json_patch, to: {jq: .}}";
+    let mut bench = bench(&document, (7, entry), respond).await;
+    for test in ["one", "two"] {
+        let config = json!({"name": "a", "stages": {"test": test, "live": "one"}});
+        bench.converges(&config).await;
+    }
+    assert_eq!(bench.bodies("PATCH /widgets/1")[0][0]["path"], "/stages");
 }
 
 #[tokio::test]
@@ -120,65 +169,70 @@ async fn the_plan_stops_for_an_unsent_secret_in_a_shared_object() {
 
 #[tokio::test]
 async fn the_follow_up_of_a_member_ignores_its_siblings() {
-    let properties = json!({"layout": {"colour": "string", "stalls": ["string"]}});
-    let mut document = document("patch", properties.clone(), properties);
-    add(&mut document, "put", "stalls", json!(["string"]));
-    let entry = "then: [{when: update, call: 'PUT /widgets/{id}/stalls', body: '{layout.stalls}'}]";
-    let mut bench = bench(&document, (6, entry), Server::respond).await;
-    for layout in [
-        json!({"colour": "red"}),
-        json!({"colour": "blue"}),
-        json!({"colour": "blue", "stalls": ["a"]}),
-        json!({"colour": "red", "stalls": ["a"]}),
-    ] {
-        bench
-            .converges(&json!({"name": "a", "layout": layout}))
-            .await;
+    for more in EITHER_WAY {
+        let properties = json!({"layout": {"colour": "string", "stalls": ["string"]}});
+        let mut document = document("patch", properties.clone(), properties);
+        add(&mut document, "put", "stalls", json!(["string"]));
+        let entry =
+            "then: [{when: update, call: 'PUT /widgets/{id}/stalls', body: '{layout.stalls}'}]";
+        let mut bench = bench(&document, (6, &format!("{entry}{more}")), Server::respond).await;
+        for layout in [
+            json!({"colour": "red"}),
+            json!({"colour": "blue"}),
+            json!({"colour": "blue", "stalls": ["a"]}),
+            json!({"colour": "red", "stalls": ["a"]}),
+        ] {
+            bench
+                .converges(&json!({"name": "a", "layout": layout}))
+                .await;
+        }
+        assert_eq!(bench.bodies("PUT /widgets/1/stalls"), [json!(["a"])]);
     }
-    assert_eq!(bench.bodies("PUT /widgets/1/stalls"), [json!(["a"])]);
 }
 
 #[tokio::test]
 async fn a_follow_up_put_starts_from_the_newest_read() {
-    let mut document = document("patch", json!({}), json!({}));
-    for method in ["get", "put"] {
-        add(
-            &mut document,
-            method,
-            "protection",
-            json!({"reviews": "integer", "days": "integer"}),
+    for more in EITHER_WAY {
+        let mut document = document("patch", json!({}), json!({}));
+        for method in ["get", "put"] {
+            add(
+                &mut document,
+                method,
+                "protection",
+                json!({"reviews": "integer", "days": "integer"}),
+            );
+        }
+        let respond = |server: &mut Server, request: &Request| {
+            if request.path() != "/widgets/1/protection" {
+                return server.respond(request);
+            }
+            if request.method() == "PUT" {
+                if request.json().get("url").is_some() {
+                    return Response::new(422, json!({"message": "url is read-only"}));
+                }
+                server.other = request.json();
+            }
+            server.other["url"] = json!("https://acme.example/protection");
+            Response::new(200, server.other.clone())
+        };
+        let entry = "read: ['GET /widgets/{id}', 'GET /widgets/{id}/protection'], \
+                 then: [{call: 'PUT /widgets/{id}/protection', body: [reviews, days]}], attributes: {days: {default: server}}";
+        let mut bench = bench(&document, (6, &format!("{entry}{more}")), respond).await;
+        bench.converges(&json!({"name": "a", "reviews": 1})).await;
+        bench.api.state().other["days"] = json!(3);
+        let change = |server: &mut Server| {
+            (server.other["signed"], server.other["days"]) = (json!(true), json!(7))
+        };
+        bench
+            .apply_after(&json!({"name": "a", "reviews": 2}), change)
+            .await
+            .unwrap();
+        let stored = bench.api.state().other.clone();
+        assert_eq!(
+            [&stored["reviews"], &stored["signed"], &stored["days"]],
+            [&json!(2), &json!(true), &json!(7)]
         );
     }
-    let respond = |server: &mut Server, request: &Request| {
-        if request.path() != "/widgets/1/protection" {
-            return server.respond(request);
-        }
-        if request.method() == "PUT" {
-            if request.json().get("url").is_some() {
-                return Response::new(422, json!({"message": "url is read-only"}));
-            }
-            server.other = request.json();
-        }
-        server.other["url"] = json!("https://acme.example/protection");
-        Response::new(200, server.other.clone())
-    };
-    let entry = "read: ['GET /widgets/{id}', 'GET /widgets/{id}/protection'], \
-                 then: [{call: 'PUT /widgets/{id}/protection', body: [reviews, days]}], attributes: {days: {default: server}}";
-    let mut bench = bench(&document, (6, entry), respond).await;
-    bench.converges(&json!({"name": "a", "reviews": 1})).await;
-    bench.api.state().other["days"] = json!(3);
-    let change = |server: &mut Server| {
-        (server.other["signed"], server.other["days"]) = (json!(true), json!(7))
-    };
-    bench
-        .apply_after(&json!({"name": "a", "reviews": 2}), change)
-        .await
-        .unwrap();
-    let stored = bench.api.state().other.clone();
-    assert_eq!(
-        [&stored["reviews"], &stored["signed"], &stored["days"]],
-        [&json!(2), &json!(true), &json!(7)]
-    );
 }
 
 #[tokio::test]
@@ -211,28 +265,36 @@ async fn the_retry_after_a_412_keeps_the_change_that_caused_it() {
 
 #[tokio::test]
 async fn a_json_patch_has_only_the_changed_entries() {
-    let stage = widgets::schema(&json!({"level": "integer"}));
-    let properties = json!({"stages": {"=": {"type": "object", "additionalProperties": stage}}});
-    let document = document("patch", properties.clone(), properties);
-    let wanted = json!({"test": {"level": 2}, "live": {"level": 1}, "new": {"level": 3}});
-    let stages = wanted.clone();
-    let respond = move |server: &mut Server, request: &Request| {
-        if request.method() == "PATCH" {
-            server.widget["stages"] = stages.clone();
-        }
-        server.respond(request)
-    };
-    let mut bench = bench(&document, (6, "update: {body: json_patch}"), respond).await;
-    bench.converges(&json!({"name": "a", "stages": {"test": {"level": 1}, "live": {"level": 1}, "old": {"level": 1}}})).await;
-    bench
-        .converges(&json!({"name": "a", "stages": wanted}))
+    for more in EITHER_WAY {
+        let stage = widgets::schema(&json!({"level": "integer"}));
+        let properties =
+            json!({"stages": {"=": {"type": "object", "additionalProperties": stage}}});
+        let document = document("patch", properties.clone(), properties);
+        let wanted = json!({"test": {"level": 2}, "live": {"level": 1}, "new": {"level": 3}});
+        let stages = wanted.clone();
+        let respond = move |server: &mut Server, request: &Request| {
+            if request.method() == "PATCH" {
+                server.widget["stages"] = stages.clone();
+            }
+            server.respond(request)
+        };
+        let mut bench = bench(
+            &document,
+            (6, &format!("update: {{body: json_patch}}{more}")),
+            respond,
+        )
         .await;
-    let patch = json!([
-        {"op": "remove", "path": "/stages/old"},
-        {"op": "add", "path": "/stages/new", "value": {"level": 3}},
-        {"op": "add", "path": "/stages/test/level", "value": 2},
-    ]);
-    assert_eq!(bench.bodies("PATCH /widgets/1"), [patch]);
+        bench.converges(&json!({"name": "a", "stages": {"test": {"level": 1}, "live": {"level": 1}, "old": {"level": 1}}})).await;
+        bench
+            .converges(&json!({"name": "a", "stages": wanted}))
+            .await;
+        let patch = json!([
+            {"op": "remove", "path": "/stages/old"},
+            {"op": "add", "path": "/stages/new", "value": {"level": 3}},
+            {"op": "add", "path": "/stages/test/level", "value": 2},
+        ]);
+        assert_eq!(bench.bodies("PATCH /widgets/1"), [patch]);
+    }
 }
 
 #[tokio::test]

@@ -36,6 +36,7 @@ resources:
         - {when: either, call: {method: GET, path: /lamp/tags, always: [tags]}}
         - {when: either, call: {method: PUT, path: '/lamp/tags/{tag}', path_parameters: {tag: tags.added}}}
         - {when: update, call: {method: POST, path: /lamp/redden}}
+        - {when: before_delete, call: {method: POST, path: /lamp/off}}
     reasons:
       - {rule: mapping.sets, because: '{"then":2,"sets":{"colour":{"to":"red"}},"requires":{"colour":["null"]}}'}
       - {rule: writes.exact, because: any}
@@ -79,6 +80,7 @@ resources:
         - when: update
           role: {switch: {sets: {colour: {to: red}}, requires: {colour: ['null']}}}
           call: {method: POST, path: /lamp/redden}
+        - {when: before_delete, call: {method: POST, path: /lamp/off}}
     polls: [{path: '/tasks/{id}'}]
     writes: {exact: true, keeps_omitted: true, max_properties: 3, read_only: [/_links, /href]}
     refreshes_from_list: true
@@ -105,6 +107,16 @@ fn reasons_become_fields() {
         lamp
     });
     assert_eq!(migrated, written);
+}
+
+#[test]
+fn writes_are_inexact_only_where_an_earlier_format_made_them_so() {
+    let is_exact = |text: &str| model(text).resources["acme_lamp"].writes.is_exact();
+    let unmarked = FORMAT_5.replace("exact: true, ", "");
+    assert!(is_exact(FORMAT_4) && is_exact(FORMAT_5));
+    assert!(!is_exact(&unmarked));
+    assert!(is_exact(&unmarked.replace("before_delete", "create")));
+    assert!(is_exact(&unmarked.replace("version: 5", "version: 6")));
 }
 
 #[test]
@@ -147,6 +159,10 @@ then:
   2.call.method: POST
   2.call.path: /lamp/redden
   2.call.body: full
+  3.when: before_delete
+  3.call.method: POST
+  3.call.path: /lamp/off
+  3.call.body: full
 settings:
   on_destroy: delete
   schema_version: 0

@@ -33,6 +33,40 @@ fn the_check_fails_until_every_resource_is_accepted() {
     );
 }
 
+/// 0.2.0 recorded no `false`, and `true` also for a request after the delete.
+#[test]
+fn exact_writes_as_an_earlier_release_recorded_it_stays_fresh() {
+    let project = Project::new(&edited(
+        DEPOTS,
+        "  /vans:",
+        "  /depots/{id}/empty:\n    post: {responses: {'204': {description: OK}}}\n  /vans:",
+    ));
+    let map = |when: &str, is_exact: bool| {
+        let then = format!("[{{when: {when}, call: 'POST /depots/{{id}}/empty'}}]");
+        let entry = format!("{{then: {then}, exact_writes: {is_exact}}}");
+        let mapping = format!("version: 5\nresources: {{depot: {entry}}}\n");
+        project.write("mapping.yaml", &mapping);
+    };
+    let accept_as = |now: &str, then: &str| {
+        project.text("review --accept depot");
+        project.write(RECORD, &edited(&project.read(RECORD), now, then));
+        project.output("review --check depot", 0);
+    };
+
+    map("before_delete", false);
+    accept_as(r#","writes.exact":false"#, "");
+    map("before_delete", true);
+    project.output("review --check depot", 1);
+
+    map("delete", true);
+    accept_as(
+        r#""schema_version":0"#,
+        r#""schema_version":0,"writes.exact":true"#,
+    );
+    map("delete", false);
+    project.output("review --check depot", 1);
+}
+
 #[test]
 fn an_edit_that_matters_shows_as_a_short_difference() {
     const LONGEST: usize = 19;

@@ -18,7 +18,7 @@ pub fn binding(mut chain: Expression, resource: &Resource, unused: Unused<'_>) -
     for (is_on, method) in [
         (resource.refreshes_from_list, "refreshed_from_list"),
         (resource.writes.keeps_omitted, "keeping_omitted"),
-        (resource.writes.exact, "exact_writes"),
+        (!resource.writes.is_exact(), "inexact_writes"),
     ] {
         if is_on {
             chain = chain.method(method, []);

@@ -16,7 +16,7 @@ blocks! {
         Delete = "delete" [OfWrites]: OPERATION => "The operation that deletes the object.";
         List = "list": OPERATION => "The operation that lists all objects.";
         Refresh = "refresh": Words(&["read", "list"]) => "With `list`, a Terraform run refreshes all objects from one list instead of reading each. The list must return the same values as a read. Default: `read`.";
-        ExactWrites = "exact_writes": Flag => "Whether requests leave out what the plan does not change, and a request before the delete must succeed. Set it to `false` if the server needs every listed property in a `PATCH`, or erases a password that a `PUT` omits. Default: `true`.";
+        ExactWrites = "exact_writes": Flag => "Set it to `false` if the server needs every listed property in a `PATCH`, or erases a password that a `PUT` omits: both are then sent also if they do not change. A request before the delete may then fail with a 404, or with an error in a 200. Default: `true`.";
         Safeguards = "safeguards" [Unchecked]: Object(&SAFEGUARDS) => "Turns safeguards on or off for this resource.";
         Skip = "skip" [Appended, Unchecked, OverrulesLock, OfWrites]: List(&Words(&["read", "update", "delete"])) => "Operations that the provider must not use for this resource, although the API has them. With `read`, the state has only what writes return, so the provider detects no drift.";
         Then = "then" [Appended, Group, OverrulesLock, OfWrites]: List(&Either(&[Text, Object(&THEN)])) => "Requests that the provider sends in addition to the main create, update or delete request, in the order listed.";

@@ -93,12 +93,8 @@ pub(crate) fn without_unlisted_imports(
     listed
 }
 
-/// The addresses of the create-only shared collections. Empty for a mapping without `exact_writes`, which must keep the
-/// behaviour of earlier releases.
+/// The addresses of the create-only shared collections.
 fn create_only_collections(resource: &RestResource) -> Vec<&'static str> {
-    if !resource.declaration.binding.has_exact_writes {
-        return Vec::new();
-    }
     let declaration = resource.declaration;
     let is_create_only = |address: &&str| {
         let chain = places::chain(declaration.attributes, address);

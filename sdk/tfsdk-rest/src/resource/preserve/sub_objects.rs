@@ -1,5 +1,5 @@
 //! Keeps the other settings of a sub-object that a follow-up `PUT` replaces. They come from the further read with the
-//! same path. Only resources with `exact_writes` do this.
+//! same path.
 //!
 //! ```text
 //! GET /repos/1/protection  {"reviews": 1, "require_signed": true}    only `reviews` is an attribute
@@ -79,7 +79,7 @@ pub(crate) fn require_further_reads_for(
 
 /// The further read of the sub-object that `write` replaces.
 fn read_operation(write: Write<'_>) -> Option<&'static Operation> {
-    if !write.resource.declaration.binding.has_exact_writes || !replaces_sub_object(write) {
+    if !replaces_sub_object(write) {
         return None;
     }
     // The read must have the same path, and no envelope of its own.

@@ -1,16 +1,16 @@
 //! Keeps a request from sending what the plan does not change, although its body could have it: that would overwrite a
 //! change that someone else has made since the plan. Such a value is *spared*.
 //!
-//! | Body | Leaves out | Needs `exact_writes` |
-//! | --- | --- | --- |
-//! | A `PATCH` that lists its attributes (`Only`) | The unchanged arguments | Yes |
-//! | A `PATCH` template (`Fixed`) | The unchanged arguments that someone else has changed | Yes |
-//! | An object of a `PATCH` that several arguments share (`Changed`) | Nothing, because the server may replace the object. It has the value that someone else has set | No |
-//! | A JSON Patch | The unchanged entries and members | Yes |
-//! | A follow-up for a nested member | Everything, if only its siblings change | Yes |
+//! | Body | Leaves out |
+//! | --- | --- |
+//! | A `PATCH` that lists its attributes (`Only`) | The unchanged arguments |
+//! | A `PATCH` template (`Fixed`) | The unchanged arguments that someone else has changed |
+//! | An object of a `PATCH` that several arguments share (`Changed`) | Nothing, because the server may replace the object. It has the value that someone else has set |
+//! | A JSON Patch | The unchanged entries and members |
+//! | A follow-up for a nested member | Everything, if only its siblings change |
 //!
-//! For example, with `body: [name, size]`, a plan that changes `name` sends `{"name": "b"}`. Without
-//! `exact_writes`, it sends `size` too.
+//! For example, with `body: [name, size]`, a plan that changes `name` sends `{"name": "b"}`. `exact_writes: false` turns
+//! the first two rows off, so that it sends `size` too.
 
 use super::{before, read_first};
 use crate::declaration::{Attribute, Body, Kind, Operation, Resource};
@@ -81,7 +81,7 @@ fn attributes_to_spare(write: Write<'_>) -> Vec<&'static str> {
 fn body_can_omit_values(write: Write<'_>) -> bool {
     let (resource, exchange, operation) = (write.resource, write.exchange, write.operation);
     let is_stated_by_mapping = matches!(kind(operation), Body::Only(_) | Body::Fixed(_));
-    if is_stated_by_mapping && !resource.declaration.binding.has_exact_writes {
+    if is_stated_by_mapping && resource.declaration.binding.has_inexact_writes {
         return false;
     }
     let is_built_by_expression = exchange
@@ -110,7 +110,7 @@ fn is_optional_in_body(
 /// Gives `decision` the newest JSON of the object, so that a JSON Patch can change `/tags/a` in place of all `/tags`.
 pub(crate) async fn narrow_json_patch(write: Write<'_>, decision: &mut Decision) {
     let exchange = write.exchange;
-    if !write.resource.declaration.binding.has_exact_writes || !is_json_patch(write.operation) {
+    if !is_json_patch(write.operation) {
         return;
     }
     let changes_map_or_object = decision
@@ -141,9 +141,7 @@ pub(crate) fn has_changed_part(
     attribute: &Attribute,
     decision: &Decision,
 ) -> bool {
-    if !resource.declaration.binding.has_exact_writes
-        || !has_only_some_members(resource.declaration, follow_up, attribute)
-    {
+    if !has_only_some_members(resource.declaration, follow_up, attribute) {
         return true;
     }
     let mut has_change = false;

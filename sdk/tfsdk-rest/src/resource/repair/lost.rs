@@ -88,9 +88,8 @@ fn differs_from_sent_requests(written: Written<'_>, operation: &Operation) -> bo
         // the main request has erased.
         Phase::Update => {
             // Even a partial body erases the follow-up's `layout.stalls` if it replaces `layout`.
-            let shares_object = written.resource.declaration.binding.has_exact_writes
-                && write::in_body(written.resource.declaration, operation)
-                    .any(|attribute| ledger.accepted().any(|entry| entry.has(attribute)));
+            let shares_object = write::in_body(written.resource.declaration, operation)
+                .any(|attribute| ledger.accepted().any(|entry| entry.has(attribute)));
             let was_replaced = View::of(first_sent) == View::Whole || shares_object;
             was_replaced && !ledger.has_accepted(operation)
         }

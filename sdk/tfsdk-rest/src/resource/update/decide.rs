@@ -52,9 +52,9 @@ pub(crate) fn decide(resource: &RestResource, planned: Content<'_>, ignored: Ign
     decision.record_removals(planned.plan, &with_removals);
     add_dependents(resource.declaration, &mut decision);
 
-    // `exact_writes: false` states that a full update needs them.
+    // `exact_writes: false` states that a full update needs the unchanged secrets.
     let is_full = |update: &Operation| View::of(update) == View::Whole;
-    decision.repeats_secrets = !resource.declaration.binding.has_exact_writes
+    decision.repeats_secrets = resource.declaration.binding.has_inexact_writes
         && resource.declaration.binding.update.iter().any(is_full);
     // A write-only value is null in the plan and in the state, so comparing those cannot show its removal.
     for secret in write_only_versions::removed_secrets(resource, planned) {

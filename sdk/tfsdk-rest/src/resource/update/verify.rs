@@ -191,8 +191,6 @@ pub(crate) fn carried_by(written: Written<'_>) -> Carried {
     let update = declaration.binding.update.as_ref();
     let body = update.map_or(Body::Changed, kind);
     let unchanged_before_update = before::before_writes(resource, exchange).intact;
-    let is_narrow_json_patch =
-        update.is_some_and(is_json_patch) && declaration.binding.has_exact_writes;
     Carried::Update {
         names,
         contested,
@@ -201,6 +199,6 @@ pub(crate) fn carried_by(written: Written<'_>) -> Carried {
         // An echo is a whole object, but its unchanged values come from the last read, and not from the plan.
         has_only_changes: body == Body::Echo
             || update.is_some_and(is_merge_patch)
-            || is_narrow_json_patch,
+            || update.is_some_and(is_json_patch),
     }
 }

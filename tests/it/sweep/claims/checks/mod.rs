@@ -53,7 +53,7 @@ const OTHER_STATEMENTS: &[(&str, &[&str])] = &[
             "retries for % ms if a read does not find a new object yet",
             "timeouts: %",
             // `api_quirks::applies` tests this key.
-            "exact_writes is on: %",
+            "exact_writes is off: %",
         ],
     ),
     (

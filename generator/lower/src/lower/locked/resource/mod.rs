@@ -82,9 +82,6 @@ fn with_lock(
     // The requests that the lock has restored also need the type's scopes and required parameters.
     needed_parameters::complete(subject.context, &mut merged.outcome);
     suspicion::show_keys(&mut merged.outcome);
-    if !merged.outcome.writes.exact {
-        resource::exact_writes::decide(subject, &mut merged.outcome);
-    }
     if let Ok(inferred) = inferred.outcome {
         let name = subject.proposal.name.clone();
         lock.inferred.borrow_mut().resources.insert(name, inferred);

@@ -50,7 +50,7 @@ fn declared_follow_ups(resource: &RestResource, config: &Value) -> Vec<FollowUp>
         ));
         let sets_nothing =
             attributes.is_empty() || write::has_no_values(resource.declaration, operation);
-        // With `exact_writes`, a follow-up that sends only `limits.cpu` is not due for a configured `limits.memory`.
+        // A follow-up that sends only `limits.cpu` is not due for a configured `limits.memory`.
         attributes.retain(|attribute| {
             is_configured(attribute, config)
                 && unchanged::has_changed_part(resource, operation, attribute, &decision)

@@ -72,9 +72,9 @@ pub(crate) async fn after_delete(
 async fn send_and_wait(write: Write<'_>, when: When) -> Result<(), Failure> {
     let (resource, exchange, known) = (write.resource, write.exchange, write.arguments);
     let mut reply = current::send_with_current(write).await?;
-    if resource.declaration.binding.has_exact_writes {
+    if !may_be_refused(write, when) {
         // A 200 with an error in its body is a refusal, unless reads of the object have that error too. No read can
-        // show that such a request was applied. Older mappings rely on that error being ignored.
+        // show that such a request was applied.
         let is_applied = |_: &Value| false;
         reply = Box::pin(reported_error::refusal_unless(
             resource, exchange, known, reply, is_applied,
@@ -93,12 +93,17 @@ async fn send_and_wait(write: Write<'_>, when: When) -> Result<(), Failure> {
     waited.await.map_err(WaitFailure::failure)
 }
 
+/// `exact_writes: false` lets a request before the delete fail with a 404, or with an error in a 200.
+fn may_be_refused(write: Write<'_>, when: When) -> bool {
+    when == When::BeforeDelete && write.resource.declaration.binding.has_inexact_writes
+}
+
 /// Whether a 404 means that nothing is left to do. It does after the delete, for a `DELETE` request, and if the mapping
-/// lists the request's `gone` statuses. Mappings without `exact_writes` rely on every 404 being a success.
+/// lists the request's `gone` statuses.
 ///
 /// With such a list, a response is `Reply::Gone` only if the list has it, as `gone: [404]` has the 404.
 fn is_404_success(write: Write<'_>, when: When) -> bool {
-    !write.resource.declaration.binding.has_exact_writes
+    may_be_refused(write, when)
         || when == When::Delete
         || write.operation.method == Method::Delete
         || !write.operation.gone.is_empty()
