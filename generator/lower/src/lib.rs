@@ -38,7 +38,6 @@
 //! | Pinned | The names and shapes that the lock keeps | `pet` stays, although inference now names it `animal` |
 //! | Noise | A computed attribute that is of no use in Terraform | `href` |
 //! | Tag | A property that says what an object is | `"type": "pet"` |
-//! | Receipt | A response that has only a task's id | `{"taskId": 7}` |
 
 mod audit;
 pub mod check;

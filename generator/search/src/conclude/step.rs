@@ -1,12 +1,26 @@
-//! One lifecycle step that a search found: the request that worked on the test object, and the envelopes around that
-//! object. A *key* is the object's id or name, and a *tracer* a unique test string that was sent as an argument.
+//! Turns one request that has worked on the test object into the mapping's entry for that lifecycle step. The request has
+//! concrete values, and the entry must say where each comes from:
+//!
+//! ```text
+//! create      POST /teams/red/pets    {"pet": {"name": "tf1x"}}
+//! request     PUT /teams/red/pets/7   {"pet": {"name": "tf1y"}}
+//! response    {"data": {"id": 7, "name": "tf1y"}}
+//!
+//! entry       {call: "PUT /teams/{team}/pets/{id}", wrap: pet, unwrap: data}
+//! ```
+//!
+//! `7` is a *key*: the object's id or name. `red` is copied from the create. `pet` and `data` are envelopes, which are found
+//! by the *tracers*: unique strings such as `tf1y` that were sent as arguments.
 
 use crate::call::{Call, Key};
 use crate::document::{BODY, Family, Input, PATH, QUERY};
-use crate::log::Observation;
-use crate::observe::{FoundObject, Reading, TestObject};
+use crate::log::{Observation, Purpose};
+use crate::observe::{Reading, TestObject};
 use crate::tree::{self, FIRST, Steps};
 use serde_json::{Value as Json, json};
+
+/// The path of an input that repeats a value of the create, and the path of that value in the create request.
+type CopiedInput = (Steps, Steps);
 
 /// The mapping's placeholder for an object of all remaining arguments.
 const REMAINING_ARGUMENTS: &str = "{*}";
@@ -23,8 +37,7 @@ pub struct Step {
     pub unwrap: Option<Steps>,
     /// The object in the response.
     pub object: Json,
-    /// Inputs that repeat a value of the create, each with that value's path in the create request.
-    copies: Vec<(Steps, Steps)>,
+    copies: Vec<CopiedInput>,
     /// Whether the request body contains the object.
     has_object: bool,
 }
@@ -32,7 +45,7 @@ pub struct Step {
 impl Step {
     pub(super) fn without_response(family: &Family, call: Call) -> Self {
         Self {
-            copies: copies(family, &call, None),
+            copies: copied_inputs(family, &call, None),
             call,
             response: Json::Null,
             wrap: Steps::new(),
@@ -61,37 +74,23 @@ impl Step {
 
     /// Builds the step of a write. Its envelopes are found by comparison with the object that `read` returned.
     pub(super) fn of_write(subject: &TestObject, write: &Observation, read: &Reading) -> Self {
-        let (call, body) = (&write.call, &write.response.body);
-        let has_object = write.purpose != crate::log::Purpose::Delete;
-        let wrap = has_object.then(|| wrap(subject, call, read));
-        let keys = subject.keys();
-        let id = keys.iter().find(|key| {
-            subject
-                .path_of(&key.value, read.found.object)
-                .is_some_and(|steps| steps.len() == 1)
-                && !subject.is_tracer(&key.value)
-        });
-        // A response with only the name is an acknowledgement, not the object.
-        let is_object = |found: &FoundObject| {
-            let members = found.object.as_object().into_iter().flatten();
-            members
-                .filter(|(name, _)| read.found.object.get(name).is_some())
-                .count()
-                > 1
-        };
-        let found = subject
-            .find_object(body, id.map(|key| &key.value))
-            .filter(|one| has_object && is_object(one));
+        let (call, response) = (&write.call, &write.response.body);
+        if write.purpose == Purpose::Delete {
+            return Self {
+                response: response.clone(),
+                ..Self::without_response(subject.family, call.clone())
+            };
+        }
+        let wrap = request_envelope(subject, call, read.found.object);
+        let (unwrap, object) = returned_object(subject, response, read.found.object).unzip();
         Self {
             call: call.clone(),
-            response: body.clone(),
-            unwrap: found
-                .as_ref()
-                .map(|one| with_wildcards(subject, body, &one.envelope)),
-            object: found.map(|one| one.object.clone()).unwrap_or_default(),
-            copies: copies(subject.family, call, wrap.as_deref()),
-            wrap: wrap.unwrap_or_default(),
-            has_object,
+            response: response.clone(),
+            unwrap,
+            object: object.unwrap_or_default(),
+            copies: copied_inputs(subject.family, call, Some(&wrap)),
+            wrap,
+            has_object: true,
         }
     }
 
@@ -106,148 +105,181 @@ impl Step {
     ) -> Json {
         let placeholder = |name: String| Json::from(format!("{{{name}}}"));
         let mut template = json!({});
-        for (steps, source) in self.copies.iter().chain(only.into_iter().flatten()) {
-            tree::put(&mut template, steps, placeholder(attribute(source)));
+        for (input, source) in self.copies.iter().chain(only.unwrap_or_default()) {
+            tree::put(&mut template, input, placeholder(attribute(source)));
         }
-        if let Some((steps, own)) = &self.call.key {
-            tree::put(&mut template, steps, placeholder(key(own)));
+        if let Some((input, sent_key)) = &self.call.key {
+            tree::put(&mut template, input, placeholder(key(sent_key)));
         }
-        let mut call = self.call.operation.call();
-        for (name, value) in template[PATH].as_object().into_iter().flatten() {
-            call = call.replace(&format!("{{{name}}}"), value.as_str().unwrap_or_default());
-        }
-        let mut entry = json!({"call": call});
+
+        let mut entry = json!({"call": self.call_with(&template[PATH])});
         for (name, value) in template[QUERY].as_object().into_iter().flatten() {
             entry[QUERY][name] = value.get(0).unwrap_or(value).clone();
         }
-        let mut body = template[BODY].take();
-        match (self.has_object && only.is_none(), &body) {
-            (true, Json::Null) if self.wrap.is_empty() => {}
-            (true, Json::Null) => entry["wrap"] = tree::spelled(&self.wrap).into(),
-            (false, Json::Null) => {}
-            (has_object, _) => {
-                let mut place = self.wrap.clone();
-                place.extend(
-                    tree::get(&body, &place)
-                        .is_object()
-                        .then(|| "...".to_owned()),
-                );
-                if has_object {
-                    tree::put(&mut body, &place, REMAINING_ARGUMENTS.into());
-                }
-                entry[BODY] = body;
-            }
+        let has_object = self.has_object && only.is_none();
+        let body = template[BODY].take();
+        if !body.is_null() && has_object {
+            entry[BODY] = self.with_remaining_arguments(body);
+        } else if !body.is_null() {
+            entry[BODY] = body;
+        } else if has_object && !self.wrap.is_empty() {
+            entry["wrap"] = tree::spelled(&self.wrap).into();
         }
         entry
     }
+
+    /// `GET /pets/{id}` for the operation `GET /pets/{petId}` and the `placeholders` `{"petId": "{id}"}`.
+    fn call_with(&self, placeholders: &Json) -> String {
+        let mut call = self.call.operation.call();
+        for (name, value) in placeholders.as_object().into_iter().flatten() {
+            call = call.replace(&format!("{{{name}}}"), value.as_str().unwrap_or_default());
+        }
+        call
+    }
+
+    /// Puts the object into its envelope: as `{"pet": "{*}"}`, or beside placeholders as `{"id": "{id}", "...": "{*}"}`.
+    fn with_remaining_arguments(&self, mut body: Json) -> Json {
+        let mut path = self.wrap.clone();
+        if tree::get(&body, &path).is_object() {
+            path.push("...".to_owned());
+        }
+        tree::put(&mut body, &path, REMAINING_ARGUMENTS.into());
+        body
+    }
 }
 
-/// `place` with `*` for each map key that is the test object's name or id.
-fn with_wildcards(subject: &TestObject, body: &Json, place: &[String]) -> Steps {
+/// The envelope and the object in the `response` to a write. `read` is the object as a read has returned it.
+fn returned_object(subject: &TestObject, response: &Json, read: &Json) -> Option<(Steps, Json)> {
+    let is_id = |value: &&Json| {
+        let is_top_level = subject
+            .path_of(value, read)
+            .is_some_and(|path| path.len() == 1);
+        is_top_level && !subject.is_tracer(value)
+    };
     let keys = subject.keys();
-    let step = |(at, step): (usize, &String)| {
+    let id = keys.iter().map(|key| &key.value).find(is_id);
+    let found = subject.find_object(response, id)?;
+    let properties = found.object.as_object().into_iter().flatten();
+    let shared = properties.filter(|(name, _)| read.get(name).is_some());
+    // A response with only the name is an acknowledgement, not the object.
+    if shared.count() < 2 {
+        return None;
+    }
+    let envelope = with_wildcards(subject, response, &found.envelope);
+    Some((envelope, found.object.clone()))
+}
+
+/// `path` with `*` for each map key that is the test object's name or id: `pets.*` for `pets.tf1x`.
+fn with_wildcards(subject: &TestObject, body: &Json, path: &[String]) -> Steps {
+    let keys = subject.keys();
+    let mut general = path.to_vec();
+    for (depth, step) in general.iter_mut().enumerate() {
         let name = Json::from(step.as_str());
         let is_key =
             subject.is_tracer(&name) || keys.iter().any(|key| tree::is_same(&key.value, &name));
-        let is_member = tree::get(body, &place[..at]).is_object();
-        if is_key && is_member {
-            "*".to_owned()
-        } else {
-            step.clone()
+        if is_key && tree::get(body, &path[..depth]).is_object() {
+            "*".clone_into(step);
         }
-    };
-    place.iter().enumerate().map(step).collect()
+    }
+    general
 }
 
-/// Finds the request's envelope: `["pet"]` for the body `{"pet": {…}}`, unless the object that was read nests a `pet`
-/// too. The result is empty if nothing confirms that the envelope holds the object's arguments.
-fn wrap(subject: &TestObject, call: &Call, read: &Reading) -> Steps {
-    let (object_path, object) = (call.operation.content(), read.found.object);
-    let mut wrap = Vec::from_iter(
-        object_path[1..]
+/// `["pet"]` for the body `{"pet": {…}}`. Empty if nothing confirms that the envelope holds the arguments of the object,
+/// which a read has returned as `read`.
+fn request_envelope(subject: &TestObject, call: &Call, read: &Json) -> Steps {
+    let envelope = possible_envelope(call, read);
+    let is_confirmed = updates_arguments_in(subject.family, call, &envelope)
+        || has_returned_property(subject, tree::get(&call.request[BODY], &envelope), read);
+    if is_confirmed { envelope } else { Steps::new() }
+}
+
+/// The path to the body's content, up to the first property that the `read` object nests too.
+fn possible_envelope(call: &Call, read: &Json) -> Steps {
+    let content = call.operation.content();
+    let path_in_body = &content[1..];
+    let is_nested_in_read = |step: &String| read[step].is_object() || read[step].is_array();
+    let Some(end) = path_in_body.iter().position(is_nested_in_read) else {
+        return path_in_body.to_vec();
+    };
+    // Only a part of the path is an envelope. If that part enters a list, it ends at the list's element.
+    let element = path_in_body[..end].iter().rposition(|step| step == FIRST);
+    path_in_body[..element.map_or(end, |at| at + 1)].to_vec()
+}
+
+/// Whether `call` addresses the object, and takes a top-level argument of the create inside `envelope`.
+fn updates_arguments_in(family: &Family, call: &Call, envelope: &[String]) -> bool {
+    let is_argument = |input: &Input| {
+        let source = family.source_of(&call.operation, input);
+        source.is_some_and(|source| source.parent() == family.create.content())
+    };
+    let inputs = call.operation.body();
+    let mut wrapped = inputs.filter(|input| input.steps[1..].starts_with(envelope));
+    call.key.is_some() && wrapped.any(is_argument)
+}
+
+/// Whether `read` has a property of `sent`, by its name or by a tracer in it.
+fn has_returned_property(subject: &TestObject, sent: &Json, read: &Json) -> bool {
+    let read_values = tree::leaves(read);
+    let has_returned_tracer = |value: &Json| {
+        let tracers = subject.tracers(value);
+        tracers
             .iter()
-            .take_while(|step| !object[*step].is_object() && !object[*step].is_array())
-            .cloned(),
-    );
-    if wrap.len() + 1 < object_path.len() {
-        // Only a part of the path is an envelope. If that part enters a list, it ends at the list's element.
-        wrap.truncate(
-            wrap.iter()
-                .rposition(|step| step == FIRST)
-                .map_or(wrap.len(), |at| at + 1),
-        );
+            .any(|(_, tracer)| read_values.iter().any(|(_, leaf)| leaf == tracer))
+    };
+    let mut properties = sent.as_object().into_iter().flatten();
+    properties.any(|(name, value)| read.get(name).is_some() || has_returned_tracer(value))
+}
+
+/// The inputs of `call` that repeat a value of the create, such as `team` in `DELETE /teams/{team}/pets/{id}`. The key and
+/// the inputs inside the envelope `wrap` are left out. `wrap` is `None` for a request without the object.
+fn copied_inputs(family: &Family, call: &Call, wrap: Option<&[String]>) -> Vec<CopiedInput> {
+    let mut copies = Vec::new();
+    for input in &call.operation.inputs {
+        let is_in_object =
+            input.is_in(BODY) && wrap.is_some_and(|wrap| input.steps[1..].starts_with(wrap));
+        let is_key = matches!(&call.key, Some((path, _)) if *path == input.steps);
+        if !is_in_object
+            && !is_key
+            && let Some(copy) = as_copy(family, call, input, wrap.unwrap_or_default())
+            && !copies.contains(&copy)
+        {
+            copies.push(copy);
+        }
     }
-    let members = tree::get(&call.request[BODY], &wrap).as_object();
-    let is_returned = |(name, value): (&String, &Json)| {
-        object.get(name).is_some()
-            || subject
-                .tracers(value)
-                .iter()
-                .any(|(_, one)| tree::leaves(object).iter().any(|(_, other)| other == one))
-    };
-    let mut wrapped_inputs = call
-        .operation
-        .body()
-        .filter(|one| one.steps[1..].starts_with(&wrap));
-    let is_argument = |one: &Input| {
-        let source = subject.family.source_of(&call.operation, one);
-        source.is_some_and(|own| own.parent() == subject.family.create.content())
-    };
-    let is_update = call.key.is_some() && wrapped_inputs.any(is_argument);
-    if is_update || members.into_iter().flatten().any(is_returned) {
-        wrap
+    copies
+}
+
+fn as_copy(family: &Family, call: &Call, input: &Input, wrap: &[String]) -> Option<CopiedInput> {
+    let source = family.source_of(&call.operation, input)?;
+    if call.operation.index != family.create.index {
+        let copy = (input.property().to_vec(), source.property().to_vec());
+        return input.is_required.then_some(copy);
+    }
+    if input.is_in(BODY) {
+        let sibling = sibling_of_envelope(input, wrap);
+        Some((sibling.clone(), sibling))
+    } else if input.is_in(PATH) {
+        let source = same_value_in_body(family, call, input).unwrap_or(input.steps.clone());
+        Some((input.steps.clone(), source))
     } else {
-        Steps::new()
+        None
     }
 }
 
-/// Pairs each input that repeats a value of the create with that value's path in the create request, such as `team` in
-/// `DELETE /teams/{team}/pets/{id}`. The key and the inputs inside the envelope `wrap` are left out.
-fn copies(family: &Family, call: &Call, wrap: Option<&[String]>) -> Vec<(Steps, Steps)> {
-    let operation = &call.operation;
-    let is_create = operation.index == family.create.index;
-    let mut all = Vec::<(Steps, Steps)>::new();
-    for input in &operation.inputs {
-        let is_inside =
-            input.is_in(BODY) && wrap.is_some_and(|wrap| input.steps[1..].starts_with(wrap));
-        let is_key = call
-            .key
-            .as_ref()
-            .is_some_and(|(steps, _)| *steps == input.steps);
-        let source = family
-            .source_of(operation, input)
-            .filter(|_| !is_inside && !is_key);
-        let pair = match source {
-            // In `{"pet": {…}, "options": {…}}`, all of `options` becomes one argument.
-            Some(_) if is_create && input.is_in(BODY) => {
-                let shared = input.steps[1..]
-                    .iter()
-                    .zip(wrap.unwrap_or_default())
-                    .take_while(|(one, other)| one == other)
-                    .count();
-                let steps = input.steps[..shared + 2].to_vec();
-                Some((steps.clone(), steps))
-            }
-            Some(_) if is_create && input.is_in(PATH) => {
-                let value = tree::get(&call.request, &input.steps);
-                let mut in_body = tree::leaves(&call.request)
-                    .into_iter()
-                    .filter(|(steps, one)| {
-                        steps[0] == BODY && *one == value && !family.is_scope(input)
-                    });
-                Some((
-                    input.steps.clone(),
-                    in_body
-                        .next()
-                        .map_or(input.steps.clone(), |(steps, _)| steps),
-                ))
-            }
-            Some(own) if input.is_required && !is_create => {
-                Some((input.property().to_vec(), own.property().to_vec()))
-            }
-            _ => None,
-        };
-        all.extend(pair.filter(|pair| !all.contains(pair)));
+/// In `{"pet": {…}, "options": {"quiet": true}}`, all of `options` becomes one argument.
+fn sibling_of_envelope(input: &Input, wrap: &[String]) -> Steps {
+    let steps = input.steps[1..].iter().zip(wrap);
+    let shared = steps.take_while(|(own, wrapping)| own == wrapping).count();
+    input.steps[..shared + 2].to_vec()
+}
+
+/// In `PUT /pets/tf1x {"name": "tf1x"}`, the path's `parameter` is the argument `name`.
+fn same_value_in_body(family: &Family, call: &Call, parameter: &Input) -> Option<Steps> {
+    if family.is_scope(parameter) {
+        return None;
     }
-    all
+    let value = tree::get(&call.request, &parameter.steps);
+    let mut leaves = tree::leaves(&call.request).into_iter();
+    let (path, _) = leaves.find(|(path, leaf)| path[0] == BODY && *leaf == value)?;
+    Some(path)
 }
