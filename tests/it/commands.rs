@@ -37,6 +37,7 @@ mod readme;
 mod repetition;
 mod report;
 mod review;
+mod secret_values;
 mod set;
 mod speakeasy;
 mod speakeasy_shapes;

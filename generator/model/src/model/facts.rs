@@ -341,6 +341,11 @@ impl Attribute {
         self.sensitive && !self.is(Fact::SuspectedSecret)
     }
 
+    /// Whether plans hide its value, and all that is inside it.
+    pub fn hides_value(&self) -> bool {
+        self.sensitive || self.write_only
+    }
+
     /// Whether its mapping entry or a rule sets `key`.
     pub fn has_mapped(&self, key: impl MappedKey) -> bool {
         self.has_any_mapped(&[&key])

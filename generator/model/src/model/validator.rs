@@ -40,6 +40,11 @@ pub enum Validator {
 }
 
 impl Validator {
+    /// Whether it is a `const`, or an enum of one. For a secret, that value is the secret.
+    pub fn allows_one_value(&self) -> bool {
+        matches!(self, Self::OneOf(values) if values.len() == 1)
+    }
+
     /// Whether the validator refers to sibling attributes.
     pub fn is_relation(&self) -> bool {
         matches!(

@@ -1,7 +1,7 @@
 //! States one attribute's decisions in words. What holds for most attributes is left unsaid.
 
 use super::writes::is_within;
-use super::{Managed, removal, validators};
+use super::{Managed, is_secret, removal, validators};
 use crate::clause::{Clause, Clauses};
 use crate::spelling::{self, word, words};
 use gen_model::diagnostic::harmless;
@@ -77,7 +77,7 @@ pub fn details(managed: Managed<'_>, address: &str, chain: &[&Attribute]) -> Cla
         } else if attribute.is(Fact::ReplacesElement) {
             details.push("changing it removes the element and adds it again".to_owned());
         }
-        details.extend(validators::details(attribute));
+        details.extend(validators::details(attribute, is_secret(chain)));
         details.extend(additions(managed, address));
     }
     if !attribute.changes_with.is_empty() {

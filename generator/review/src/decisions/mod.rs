@@ -35,7 +35,7 @@ pub use unmanaged::{Definition, Unmanaged};
 pub use unmanaged_rows::{missing_pagination, rows as unmanaged_rows};
 
 use crate::row::{Detail, Row};
-use gen_model::model::{Attribute, Operation, Provider, Resource};
+use gen_model::model::{Attribute, Literal, Operation, Provider, Resource};
 
 /// A row, and where its evidence is.
 pub struct Decided<'a> {
@@ -109,4 +109,23 @@ pub fn resource<'a>(managed: Managed<'a>, shapes: &Shapes, detail: Detail) -> Ve
     rows.extend(summaries::rows(managed, &attributes));
     rows.extend(attributes);
     rows
+}
+
+/// Whether plans hide the value of the attribute with which `chain` ends.
+pub(crate) fn is_secret(chain: &[&Attribute]) -> bool {
+    chain.iter().any(|attribute| attribute.hides_value())
+}
+
+/// A default or a constant as a sheet has it. A name such as `token_count` hides no number.
+fn shown_value(value: &Literal, chain: &[&Attribute], has_secret_name: bool) -> String {
+    let is_hidden = match value {
+        Literal::String(_) | Literal::Json(_) => has_secret_name || is_secret(chain),
+        Literal::Number(_) => is_secret(chain),
+        Literal::Boolean(_) => false,
+    };
+    if is_hidden {
+        "(hidden)".to_owned()
+    } else {
+        crate::spelling::literal(value)
+    }
 }

@@ -3,7 +3,6 @@
 use super::Managed;
 use crate::clause::{Clause, Clauses};
 use crate::if_removed::IfRemoved;
-use crate::spelling;
 use gen_model::model::{Attribute, Change, Clear, Kind, Literal, Presence, Reset, Sent};
 use tfsdk_conventions::secret;
 
@@ -199,11 +198,8 @@ impl Argument<'_> {
 
     fn spelled(&self, value: &Literal) -> String {
         let name = self.address.rsplit('.').next().unwrap_or(self.address);
-        let is_secret = self.attribute.sensitive || secret::is_likely(name);
-        match value {
-            Literal::String(_) | Literal::Json(_) if is_secret => "(hidden)".to_owned(),
-            _ => spelling::literal(value),
-        }
+        let chain = [self.outer, &[self.attribute]].concat();
+        super::shown_value(value, &chain, secret::is_likely(name))
     }
 
     fn outcome(&self) -> Option<Effect> {

@@ -6,10 +6,9 @@ use super::{
 };
 use crate::digest;
 use crate::row::{AttributeCells, Cells, Detail, Label, Row, Weight};
-use crate::spelling::{self, words};
+use crate::spelling::words;
 use gen_model::model::{
-    Action, Attribute, AttributeMap, DataSource, Ephemeral, Expires, Literal, Lookup, Pages,
-    Presence,
+    Action, Attribute, AttributeMap, DataSource, Ephemeral, Expires, Lookup, Pages, Presence,
 };
 use serde_json::{Value as Json, json};
 use std::collections::{BTreeMap, HashMap, VecDeque};
@@ -223,7 +222,10 @@ impl<'a> Member<'a> {
                 provider_default.map(|name| format!("defaults to the provider's {name}")),
             );
             row.add_details(self.default_value());
-            row.add_clauses(validators::details(attribute));
+            row.add_clauses(validators::details(
+                attribute,
+                super::is_secret(&self.chain()),
+            ));
             row.add_fine_print(validators::fine_print(attribute));
         }
         row.add_details(attribute_text::sensitivity(attribute));
@@ -235,12 +237,9 @@ impl<'a> Member<'a> {
     }
 
     fn default_value(&self) -> Option<String> {
-        let is_secret =
-            self.chain().iter().any(|link| link.sensitive) || secret::is_masked(&self.address);
-        let value = match self.attribute.default.as_ref()? {
-            Literal::String(_) | Literal::Json(_) if is_secret => "(hidden)".to_owned(),
-            value => spelling::literal(value),
-        };
+        let default = self.attribute.default.as_ref()?;
+        let has_secret_name = secret::is_masked(&self.address);
+        let value = super::shown_value(default, &self.chain(), has_secret_name);
         Some(match self.attribute.presence {
             Presence::Constant => format!("always {value}"),
             _ => format!("default {value}"),

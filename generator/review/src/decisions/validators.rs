@@ -10,8 +10,8 @@ const MOST_VALUES: usize = 12;
 /// A brief sheet has only the start of a longer pattern, such as one that lists all time zones.
 const LONGEST_PATTERN: usize = 300;
 
-/// The declared validators, and that which the type implies.
-pub fn details(attribute: &Attribute) -> Clauses {
+/// The declared validators, and that which the type implies. With `is_secret`, they have no only allowed value.
+pub fn details(attribute: &Attribute, is_secret: bool) -> Clauses {
     let scalar = attribute.kind.innermost();
     let each = if *scalar == attribute.kind {
         ""
@@ -20,9 +20,7 @@ pub fn details(attribute: &Attribute) -> Clauses {
     };
     let mut details = Clauses::default();
     for validator in &attribute.validators {
-        // The only allowed value of a secret is the secret.
-        if attribute.sensitive && matches!(validator, Validator::OneOf(values) if values.len() == 1)
-        {
+        if is_secret && validator.allows_one_value() {
             details.push("must be one constant (hidden)".to_owned());
             continue;
         }

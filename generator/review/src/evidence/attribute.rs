@@ -3,7 +3,7 @@
 use super::bodies::{self, Bodies, Message, Role};
 use super::{Document, examples};
 use crate::clause::{Clause, Clauses};
-use crate::decisions::Managed;
+use crate::decisions::{Managed, is_secret};
 use crate::fit::body::Body;
 use crate::row::{Quote, Row, Weight};
 use crate::spelling::{self, first_words, word};
@@ -50,7 +50,7 @@ pub fn add(
             details.extend(disagreements(api, managed, &row.subject, chain, &sightings));
         }
     }
-    details.extend(returned_values(attribute, &sightings));
+    details.extend(returned_values(attribute, is_secret(chain), &sightings));
     if is_unsupplied_key(managed, &row.subject, attribute, &sightings) {
         details.push("it identifies the object, but no response documents it".to_owned());
     }
@@ -364,13 +364,20 @@ fn is_described_around(
     object.exists() && !object.is_free_form()
 }
 
-/// The values of a response, unless the row has them as its validator.
-fn returned_values(attribute: &Attribute, sightings: &[Sighting<'_>]) -> Option<String> {
+/// The values of a response, unless the row has them as its validator. The only value of a secret is the secret.
+fn returned_values(
+    attribute: &Attribute,
+    is_secret: bool,
+    sightings: &[Sighting<'_>],
+) -> Option<String> {
     let responses = sightings
         .iter()
         .filter(|sighting| !sighting.message.role.is_request());
     let mut values =
         BTreeSet::from_iter(responses.flat_map(|sighting| bodies::values(&sighting.body)));
+    if is_secret && values.len() == 1 {
+        return None;
+    }
     if let Some(names) = attribute.value_names() {
         // The row shows the table.
         values.retain(|value| names.name_of(value) == value.as_str() && !names.has_name(value));

@@ -169,6 +169,9 @@ impl schema::Validator for Check {
             Validator::LengthAtLeast(length) => format!("at least {}", characters(*length)),
             Validator::LengthAtMost(length) => format!("at most {}", characters(*length)),
             Validator::Pattern(pattern) => format!("a string that matches {pattern}"),
+            Validator::OneOf([_]) if self.is_sensitive => {
+                "the only value that the API allows".to_owned()
+            }
             Validator::OneOf(values) => {
                 let values: Vec<_> = values.iter().map(|value| format!("\"{value}\"")).collect();
                 format!("one of {}", values.join(", "))

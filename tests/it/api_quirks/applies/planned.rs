@@ -382,3 +382,22 @@ async fn members_are_compared_as_the_server_stores_them() {
         assert_eq!(bench.api.count("PUT /widgets/1/users/Alice"), 1, "{own}");
     }
 }
+
+#[tokio::test]
+async fn a_plan_does_not_reveal_the_only_allowed_value_of_a_secret() {
+    let constant = json!({"=": {"type": "string", "enum": ["hush"]}});
+    let document = document("patch", json!({"word": constant}), json!({}));
+    for (setting, is_shown) in [
+        ("sensitive: false", true),
+        ("sensitive: true", false),
+        ("write_only: true", false),
+    ] {
+        let entry = format!("attributes: {{word: {{{setting}}}}}");
+        let mut bench = bench(&document, (7, &entry), Server::respond).await;
+        let config = json!({"name": "a", "word": "guess"});
+        let error = bench.core.plan(WIDGET, config).await.err().unwrap();
+        let error = error.to_string();
+        assert_has(&error, "`word` must be");
+        assert_eq!(error.contains("hush"), is_shown, "{error}");
+    }
+}

@@ -78,6 +78,7 @@ pub fn with_blocks(owner: &Owner<'_>, attributes: &ShownAttributes, blocks: &Blo
         address: "",
         attributes,
         is_replaced: false,
+        is_secret: false,
         shared: None,
     });
     writer.text.truncate(writer.text.trim_end().len());
@@ -99,6 +100,7 @@ pub fn brief(owner: &Owner<'_>, name: &str, attribute: &Attribute) -> String {
             address: "",
             attributes: &none,
             is_replaced: false,
+            is_secret: false,
             shared: None,
         },
         name,
@@ -114,6 +116,8 @@ struct Object<'a> {
     attributes: &'a ShownAttributes<'a>,
     /// Whether an enclosing attribute is already marked "Forces new resource".
     is_replaced: bool,
+    /// Whether plans hide the value of an enclosing attribute.
+    is_secret: bool,
     /// The name of the nearest shared object, and the address in it.
     shared: Option<&'a str>,
 }
@@ -166,6 +170,7 @@ impl Writer<'_> {
                     address: &address,
                     attributes: &attributes,
                     is_replaced: object.is_replaced || attribute.replaces,
+                    is_secret: object.is_secret || attribute.hides_value(),
                     shared: shared.as_deref(),
                 };
                 if let Some((name, (key, shown))) = key {
@@ -250,6 +255,7 @@ impl Writer<'_> {
                 has_sibling: &has_sibling,
             },
             attribute,
+            is_secret: object.is_secret || attribute.hides_value(),
             is_argument: is_argument(attribute, shown),
             is_known: &|name| {
                 has_sibling(name) || object.shared.is_none() && self.root.contains_key(name)

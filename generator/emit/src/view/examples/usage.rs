@@ -377,9 +377,15 @@ impl Configuration<'_> {
                 depth: place.depth + 1,
                 ..place
             };
-            let attributes = literals::with_request(attributes, request);
+            let mut attributes = literals::with_request(attributes, request);
             if place.depth <= DEEPEST_FILLED {
                 *members = choice::members(&attributes, &noun, None, request);
+            }
+            if attribute.hides_value() {
+                // Its members then get variables, as other secrets do.
+                for member in attributes.values_mut() {
+                    member.sensitive = true;
+                }
             }
             for member in members {
                 self.make_realistic(member, &attributes, place);
@@ -408,7 +414,9 @@ impl Configuration<'_> {
         if self.is_dispensable(name, place) {
             return Sample::Null;
         }
-        let is_listed = sample::allowed(attribute).is_some();
+        // The only allowed value of a secret is the secret.
+        let is_listed = sample::allowed(attribute)
+            .is_some_and(|values| values.len() > 1 || !attribute.hides_value());
         let is_open = is_listed || !is_known_only_to_user(name, place.noun, attribute, is_own_key);
         let called = if is_own_key {
             literals::as_key(name, place.noun)

@@ -130,8 +130,9 @@ fn kept(
     let usage = if is_computed { Usage::Output } else { usage };
     if usage != Usage::Output {
         let was_required = old.presence == Presence::Required;
+        let is_secret = log.in_secret || old.hides_value() || new.hides_value();
         let [old, new] = [old, new].map(|one| siblings.effective(&one.validators, was_required));
-        validation::compare(&old, &new, path, log);
+        validation::compare([&old, &new], path, is_secret, log);
     }
     if usage == Usage::Managed && !log.in_replacing {
         replacement(old, new, path, log);

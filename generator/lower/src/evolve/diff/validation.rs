@@ -46,13 +46,22 @@ impl Siblings<'_> {
     }
 }
 
-pub(super) fn compare(old: &[Validator], new: &[Validator], path: &str, log: &mut ChangeLog) {
+pub(super) fn compare(
+    [old, new]: [&[Validator]; 2],
+    path: &str,
+    is_secret: bool,
+    log: &mut ChangeLog,
+) {
     let tighter: Vec<_> = new
         .iter()
         .filter(|check| !follows_from(old, check))
         .collect();
     for check in &tighter {
-        let what = format!("is validated more strictly: {}", code(&spelled(check)));
+        let what = if is_secret && check.allows_one_value() {
+            "is validated more strictly: it must be one constant, which is not shown".to_owned()
+        } else {
+            format!("is validated more strictly: {}", code(&spelled(check)))
+        };
         log.breaking(
             path,
             Rule::Validation,

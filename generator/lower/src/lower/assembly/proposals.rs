@@ -4,7 +4,7 @@ use super::{canonical_forms, constraints, expressions, twins};
 use super::{pairing, split, unworkable};
 use crate::diagnostic::{Code, Diagnostic, Sink};
 use crate::infer::{self, Proposal, line};
-use crate::lower::attribute::tree;
+use crate::lower::attribute::{secret_examples, tree};
 use crate::lower::body::{envelope, restated};
 use crate::lower::context::trial::{self, Isolation};
 use crate::lower::context::{Context, Subject};
@@ -164,6 +164,7 @@ fn add_resource(
         locked.attributes_of(&subject.proposal.name),
     );
     null_members::decide(&mut resource, locked.attributes_of(&subject.proposal.name));
+    secret_examples::remove(&mut resource.attributes);
     context.share(&mut resource.attributes);
     tree::record_dropped(provider, &type_name, &resource.reasons);
     list_resource::add(context, subject.proposal, subject.entry, &mut resource);

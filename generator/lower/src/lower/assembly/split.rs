@@ -2,7 +2,7 @@
 
 use crate::diagnostic::{Code, Diagnostic, Sink};
 use crate::infer::{self, Proposal, json_pointer};
-use crate::lower::attribute::address;
+use crate::lower::attribute::{address, secret_examples};
 use crate::lower::body::envelope;
 use crate::lower::context::{Context, Subject};
 use crate::lower::data_source;
@@ -133,6 +133,7 @@ fn add_variant(
         locked.attributes_of(&subject.proposal.name),
     );
     null_members::decide(&mut resource, locked.attributes_of(&subject.proposal.name));
+    secret_examples::remove(&mut resource.attributes);
     context.share(&mut resource.attributes);
     // Only a constant discriminator can filter the other variants out of the list.
     if resource

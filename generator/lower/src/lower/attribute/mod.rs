@@ -16,7 +16,7 @@
 //! | What becomes of a property with one value? | `only_values`, `visible_constants`, `update_constant` |
 //! | What do vendor extensions change? | `extensions` |
 //! | Which properties get no attribute? | `noise`, `contradiction`, `undescribed` |
-//! | Which example and description does it have? | `examples`, `server_default`, `page_facts` |
+//! | Which example and description does it have? | `examples`, `server_default`, `page_facts`, `secret_examples` |
 //! | Which faults of the document are reported? | `collision`, `schema_warnings` |
 //! | How do other passes find an attribute, or add one without a property? | `address`, `construct` |
 
@@ -50,6 +50,7 @@ pub mod required_in_tests;
 mod required_tags;
 mod schema_warnings;
 pub mod scope;
+pub mod secret_examples;
 mod server_default;
 pub mod settings;
 mod spelled_boolean;

@@ -5,6 +5,7 @@ use super::{Response, keep_arguments};
 use crate::diagnostic::{Code, Diagnostic, Sink};
 use crate::infer::{self, reason};
 use crate::lexicon::operations;
+use crate::lower::attribute::secret_examples;
 use crate::lower::body::envelope;
 use crate::lower::context::Context;
 use crate::lower::field::secrets;
@@ -72,6 +73,7 @@ pub fn add(
 }
 
 fn insert(context: Context<'_>, provider: &mut Provider, name: &str, mut action: Action) {
+    secret_examples::remove(&mut action.arguments);
     context.share(&mut action.arguments);
     let type_name = format!("{}_{name}", provider.name);
     provider.actions.insert(type_name, action);

@@ -5,6 +5,7 @@ use super::Response;
 use crate::diagnostic::{Code, Diagnostic, Sink};
 use crate::infer::{self, id_names, reason};
 use crate::lexicon::credentials;
+use crate::lower::attribute::secret_examples;
 use crate::lower::body::envelope;
 use crate::lower::context::Context;
 use crate::lower::identity::path_parameters::scalar;
@@ -42,6 +43,7 @@ pub fn add(context: Context<'_>, provider: &mut Provider, used: &mut [bool], sin
         }
         match lower(context, name, entry, sink) {
             Ok(Some(mut ephemeral)) => {
+                secret_examples::remove(&mut ephemeral.attributes);
                 context.share(&mut ephemeral.attributes);
                 let type_name = format!("{}_{name}", provider.name);
                 provider.ephemeral.insert(type_name, ephemeral);

@@ -4,6 +4,7 @@
 use super::ephemeral;
 use crate::diagnostic::Sink;
 use crate::infer::{self, roles};
+use crate::lower::attribute::secret_examples;
 use crate::lower::context::Context;
 use crate::lower::context::trial::{self, Isolation};
 use crate::lower::reference::{lookup, operation_index};
@@ -66,6 +67,7 @@ pub fn add(
             "ephemeral.session",
             "a POST returns a secret that expires or can be revoked",
         ));
+        secret_examples::remove(&mut session.attributes);
         context.share(&mut session.attributes);
         provider.ephemeral.insert(type_name, session);
         for index in close.into_iter().chain([open]) {

@@ -49,6 +49,8 @@ pub struct Entry<'a> {
     pub attribute: &'a Attribute,
     /// Identifies its object on all pages, if that is a shared one or inside one.
     pub shared: Option<&'a str>,
+    /// Whether plans hide its value, or that of an enclosing attribute.
+    pub is_secret: bool,
     /// Whether the user sets it.
     pub is_argument: bool,
     /// Whether a name is that of a sibling attribute or, outside shared objects, of a top-level one.
@@ -60,6 +62,7 @@ impl Owner<'_> {
         let name = entry.site.name;
         let is_cached = |_: &&str| {
             !entry.attribute.description.is_empty()
+                && !entry.is_secret
                 && !reference::may_refer_when_nested(name, entry.attribute)
                 && self.target(entry).is_none()
         };
@@ -88,7 +91,9 @@ impl Owner<'_> {
             append(&mut blocks, &line(&attribute.deprecated));
         }
         if entry.is_argument {
-            rules::sentences(name, attribute).for_each(|one| append(&mut blocks, &one));
+            for sentence in rules::sentences(name, attribute, entry.is_secret) {
+                append(&mut blocks, &sentence);
+            }
         } else if let Some(sentence) = rules::possible_values(attribute) {
             append(&mut blocks, &sentence);
         }

@@ -10,7 +10,12 @@ use crate::view::docs::prose::{code, series};
 use crate::view::examples::sample;
 use std::collections::BTreeSet;
 
-pub fn sentences(name: &str, attribute: &Attribute) -> impl Iterator<Item = String> {
+/// With `is_secret`, no sentence has the default or the only allowed value.
+pub fn sentences(
+    name: &str,
+    attribute: &Attribute,
+    is_secret: bool,
+) -> impl Iterator<Item = String> {
     let relations = attribute
         .validators
         .iter()
@@ -26,10 +31,10 @@ pub fn sentences(name: &str, attribute: &Attribute) -> impl Iterator<Item = Stri
         .into_iter()
         .chain(relations)
         .chain(limits::sentences(attribute))
-        .chain(default(attribute))
+        .chain(default(attribute, is_secret))
         .chain(replacements)
         .chain(effect_on_element(attribute))
-        .chain(allowed_values(attribute))
+        .chain(allowed_values(attribute, is_secret))
 }
 
 /// The names of a result's values, which the document has only as numbers.
@@ -64,10 +69,10 @@ fn effect_on_element(attribute: &Attribute) -> Option<String> {
 }
 
 /// The values of an enum, unless the description quotes those and no others.
-fn allowed_values(attribute: &Attribute) -> Option<String> {
+fn allowed_values(attribute: &Attribute, is_secret: bool) -> Option<String> {
     let all = sample::allowed(attribute)?;
     // The only allowed value of a secret is the secret.
-    if attribute.sensitive && all.len() == 1 {
+    if is_secret && all.len() == 1 {
         return None;
     }
     // The empty string stands for no value, which a configuration says by omitting the argument.
@@ -154,10 +159,10 @@ fn variant(name: &str, attribute: &Attribute) -> Option<String> {
     }
 }
 
-fn default(attribute: &Attribute) -> Option<String> {
+fn default(attribute: &Attribute, is_secret: bool) -> Option<String> {
     let (description, server_default) = attribute.description_and_default();
     let value = match &attribute.default {
-        Some(_) if attribute.sensitive => {
+        Some(_) if is_secret => {
             return Some("It has a default, which is not shown.".to_owned());
         }
         Some(Literal::String(value)) if value.is_empty() => {
