@@ -23,6 +23,10 @@ const UNUSED: &[(&str, &str)] = &[
         "Attribute::may_default_to_true",
         "see `convergence::imports`",
     ),
+    (
+        "Attribute::keeps_unconfigured",
+        "see `convergence::imports`",
+    ),
     ("Attribute::lock_version", "see `convergence::written`"),
     ("Attribute::starts_null", "see `convergence::new_elements`"),
     ("Attribute::never_read", "see `convergence::written`"),

@@ -2,6 +2,7 @@
 still be configured, and no import erases a value because of them.
 
 Each check runs with the written mapping. One that fails runs again with the mapping from before, and breaks the rule if it passes then.
+So does a plan that changes an imported value which the configuration omits, if the provider has read and kept that value before.
 """
 import copy
 import functools
@@ -11,7 +12,7 @@ from typing import Any
 
 from api import Api
 from harness import Case
-from judge import FIRST, Lifecycle
+from judge import FIRST, Lifecycle, at
 
 CHILDREN = 5
 
@@ -37,10 +38,26 @@ class Adoption(Lifecycle):
         state = self.case.state()[f"{self.type}.it"]
         assert "load" not in state or float(state["load"]) == 100 * CHILDREN / stored["size"], f"the state has the load {state['load']}"
 
+    def import_blocks(self, stored: dict[str, Any]) -> list[str]:
+        keys = dict.fromkeys(str(stored[role]) for role in (self.kind.key_role, "id", "name"))
+        return [f'import {{\n  to = {self.type}.it\n  id = {json.dumps("/".join(filter(None, [self.api.parent, key])))}\n}}' for key in keys]
+
+    def kept_roles(self) -> set[str]:
+        """Plans the import of an object without a default value, whose configuration has only the name. Returns the values that stay."""
+        self.find_arguments()
+        stored = self.kind.add(self.api.parent, **FIRST | {"name": "zeta", "flag": not self.kind.defaults["flag"]})
+        for block in self.import_blocks(stored):
+            self.configure({"name": "zeta"}, block)
+            if self.case.terraform("plan", "-out=plan").returncode == 0:
+                change = json.loads(self.case.terraform("show", "-json", "plan").stdout)["resource_changes"][0]["change"]
+                values = {role: [at(change[side], self.paths[role][0]) for side in ("before", "after")] for role in self.kind.defaults}
+                return {role for role, (before, after) in values.items() if before is not None and before == after}
+        return set()
+
     def apply_import(self, values: dict[str, Any], stored: dict[str, Any]) -> None:
         failures = []
-        for key in dict.fromkeys(str(stored[role]) for role in (self.kind.key_role, "id", "name")):
-            self.configure(values, f'import {{\n  to = {self.type}.it\n  id = {json.dumps("/".join(filter(None, [self.api.parent, key])))}\n}}')
+        for block in self.import_blocks(stored):
+            self.configure(values, block)
             try:
                 return self.terraform("apply", "-auto-approve")
             except AssertionError as failure:
@@ -73,20 +90,27 @@ def failure_of(case: Case, api: Api, check: Callable[[Adoption], None]) -> str |
             api.subject.remove(one)
 
 
+def kept_after_import(case: Case, api: Api) -> set[str]:
+    kept: set[str] = set()
+    failure_of(case, api, lambda adoption: kept.update(adoption.kept_roles()))
+    return kept
+
+
 def violations(case: Case, api: Api, mapping_before: str | None, has_lifecycle_failed: bool) -> list[str]:
     checks = {name: functools.partial(Adoption.adopt, values=values) for name, values in states(api).items()}
     if has_lifecycle_failed:
         checks["the lifecycle"] = Lifecycle.run
     failures = {name: failure for name, check in checks.items() if (failure := failure_of(case, api, check))}
     mapping = case.dir / "mapping.yaml"
-    if not failures or not mapping.exists():
+    if not mapping.exists() or mapping.read_text() == mapping_before:
         return []
-    written = mapping.read_text()
+    written, kept = mapping.read_text(), kept_after_import(case, api)
     case.stop_preview()
     if mapping_before is None:
         mapping.unlink()
     else:
         mapping.write_text(mapping_before)
     broken = [f"{name}, {failure}" for name, failure in failures.items() if not failure_of(case, api, checks[name])]
+    broken += [f"an import without `{role}`, whose plan now changes it" for role in sorted(kept_after_import(case, api) - kept)]
     mapping.write_text(written)
     return broken

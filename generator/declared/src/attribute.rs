@@ -81,6 +81,9 @@ fn attribute(
     if attribute.handling.keeps_imported {
         built = built.keeps_imported();
     }
+    if attribute.handling.keeps_unconfigured {
+        built = built.keeps_unconfigured();
+    }
     if attribute.handling.sent_back {
         built = built.sent_back();
     }

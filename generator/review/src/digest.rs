@@ -50,6 +50,7 @@ fn facts(handling: Handling) -> Vec<&'static str> {
         (handling.strictness == Strictness::Similar, "similar"),
         (handling.survives_renames, "survives_renames"),
         (handling.keeps_imported, "keeps_imported"),
+        (handling.keeps_unconfigured, "keeps_unconfigured"),
         (handling.strictness == Strictness::Exact, "strict"),
         (
             handling.kept_by == Some(KeptBy::Omission),

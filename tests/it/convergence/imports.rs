@@ -175,3 +175,25 @@ async fn an_import_resets_no_enum_to_its_unspecified_value() {
     api.stays_settled(&json!({"name": "a"})).await;
     assert_eq!(api.first()["grade"], "LOW");
 }
+
+#[tokio::test]
+async fn with_default_and_clear_only_a_removal_resets_a_value() {
+    let properties =
+        json!({"size": {"type": "integer"}, "hidden": {"type": "boolean"}, "alias": text()});
+    let mapping = "version: 7\nresources: {widget: {attributes: {size: {default: 19, clear: reset}, \
+                   hidden: {default: false, clear: reset}, alias: {default: server, clear: send_empty}}}}";
+    let mut w = widget("patch", properties, mapping, |_| {}).await;
+    *w.on_server() = json!({"id": "1", "size": 23, "hidden": true, "alias": "old"});
+    w.core.import(WIDGET, "1").await.unwrap();
+    assert_eq!(w.next(&json!({})).await, Action::NoOp);
+    w.on_server()["size"] = json!(24);
+    assert_eq!(w.next(&json!({})).await, Action::NoOp);
+
+    w.converges(json!({"size": 7, "hidden": true, "alias": "new"}))
+        .await;
+    w.converges(json!({})).await;
+    assert_eq!(
+        w.last_write(),
+        json!({"size": 19, "hidden": false, "alias": ""})
+    );
+}

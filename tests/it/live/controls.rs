@@ -271,7 +271,8 @@ fn a_finding_of_three_types_becomes_one_rule_that_names_them() {
     shop.project.json("--fix", 0);
     let mapping = shop.project.read("mapping.yaml").unwrap();
     assert!(
-        mapping.contains("van}:weight\", default: 100}")
+        mapping.contains("van}:weight\", ")
+            && mapping.matches("clear: reset").count() == 1
             && mapping.matches("default: 100").count() == 1,
         "{mapping}"
     );

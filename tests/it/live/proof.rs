@@ -174,7 +174,7 @@ fn a_removal_is_also_tried_on_an_object_that_was_created_with_the_value() {
     assert!(
         failure(&van, "remove")["suggestion"]
             .to_string()
-            .contains("weight: {default: 100}"),
+            .contains("weight: {default: 100, clear: reset}"),
         "{van}"
     );
 }

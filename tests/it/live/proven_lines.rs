@@ -33,7 +33,11 @@ fn a_default_is_written_only_if_null_is_no_state_of_its_own() {
     for (schema, stores_null, expected) in [
         ("nullable: true", true, json!({"clear": "reset"})),
         ("nullable: true", false, json!({"default": "server"})),
-        ("nullable: false", false, json!({"default": 4})),
+        (
+            "nullable: false",
+            false,
+            json!({"default": 4, "clear": "reset"}),
+        ),
     ] {
         let property = format!("seats: {{type: integer, {schema}}}");
         let shop = vans(&property, &[], move |call| {
@@ -175,8 +179,33 @@ fn an_empty_object_proves_nothing_about_an_output_that_may_count_its_children() 
 }
 
 #[test]
+fn an_id_is_stable_only_if_it_has_stayed_when_the_object_got_a_child() {
+    let head = "head: {type: string, readOnly: true}";
+    for (words, follows_children, expected) in [
+        ("shelf box", false, json!({"stable": true})),
+        ("shelf box", true, Json::Null),
+        ("shelf", false, Json::Null),
+    ] {
+        let shop = super::updates::shop(head, false, move |call| {
+            let boxes = format!("{}/boxes/", call.path);
+            let has_child = call.objects.keys().any(|path| path.starts_with(&boxes));
+            let suffix = if follows_children && has_child {
+                "Xm40"
+            } else {
+                "77aB"
+            };
+            with_output(call, "head", |_| format!("k3Zp81Qw{suffix}"))
+        });
+        let report = shop.project.json(&format!("{words} --fix"), 0);
+        let lines = &entry(&shop, "shelf")["attributes"];
+        assert_eq!(lines["head"], expected, "{words}: {report}");
+    }
+}
+
+#[test]
 fn an_optional_name_gets_a_line_only_if_the_server_clears_it() {
-    for (clears, expected) in [(true, json!({"clear": "send_empty"})), (false, Json::Null)] {
+    let line = json!({"clear": "send_empty", "default": "server"});
+    for (clears, expected) in [(true, line), (false, Json::Null)] {
         let shop = vans("plate: {type: string}", &[], move |call| {
             if call.method == "POST" && call.body["plate"].is_null() {
                 return (400, json!({"plate": ["is required"]}));

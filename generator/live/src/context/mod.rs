@@ -13,7 +13,7 @@ use crate::options::{Effort, Options};
 use crate::outcome::{Failure, KeptBy, Recorded, Step};
 use crate::plan::{Adjustments, Changes, Learned, Memo, Planner, TestPlan};
 use crate::server::{Journal, Object, Server, Store};
-use crate::table::outputs::RenewedMembers;
+use crate::table::outputs::{RenewedMembers, WithChildren};
 use gen_lower::report::Analysis;
 use reqwest::Url;
 use serde_json::Value as Json;
@@ -67,6 +67,8 @@ pub struct Context<'a> {
     pub kept_secrets: Rc<RefCell<BTreeMap<String, KeptBy>>>,
     /// The lists of that type to which an update has added an element, each with the members that the server then renews.
     pub renewed_members: Rc<RefCell<BTreeMap<String, RenewedMembers>>>,
+    /// By the parent's type. All workers share it.
+    pub with_children: Rc<RefCell<BTreeMap<String, WithChildren>>>,
     /// How many writes of that type have ended in a server error each time that they were repeated.
     pub writes_in_vain: Rc<Cell<usize>>,
     /// Gets each failure of the user's own mapping when it happens.
@@ -135,6 +137,7 @@ impl<'a> Context<'a> {
             failed_subsets_of: Rc::default(),
             kept_secrets: Rc::default(),
             renewed_members: Rc::default(),
+            with_children: Rc::default(),
             writes_in_vain: Rc::default(),
             on_failure: None,
             ceded_links: Rc::default(),

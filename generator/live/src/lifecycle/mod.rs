@@ -281,6 +281,7 @@ impl Lifecycle<'_> {
     async fn create_and_destroy(&mut self) -> bool {
         let exists = self.create_first().await;
         if exists {
+            self.fixture.note_outputs_of_parents().await;
             self.destroy().await;
         }
         exists

@@ -38,3 +38,12 @@ pub enum Renewal {
     WithList,
     InEveryUpdate,
 }
+
+/// What the creates of other types have done to the outputs of the type that they refer to.
+#[derive(Default)]
+pub struct WithChildren {
+    /// The types after whose create their parent was read.
+    pub child_types: BTreeSet<String>,
+    /// The outputs that then had another value.
+    pub changed: BTreeSet<String>,
+}

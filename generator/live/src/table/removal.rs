@@ -5,7 +5,7 @@ use crate::body;
 use crate::plan::{TestPlan, fits};
 use crate::table::trace::select;
 use crate::table::{Argument, Removal, Style, Write};
-use gen_model::model::{Attribute, Clear, Kind, Presence};
+use gen_model::model::{Attribute, Clear, Kind, Presence, Reset};
 use serde_json::Value as Json;
 
 impl Removal {
@@ -28,10 +28,12 @@ impl Removal {
             Kind::List(_) | Kind::Set(_) => may_be_merged,
             _ => false,
         };
-        let is_emptied = matches!(attribute.effective_reset(), Some(gen_model::model::Reset::To(value)) if **value == gen_model::model::Literal::String(String::new()));
+        let is_emptied = matches!(attribute.effective_reset(), Some(Reset::To(value)) if **value == gen_model::model::Literal::String(String::new()));
         match attribute.effective_clear() {
             _ if is_emptied => Some(Self::Empty),
             _ if attribute.default.is_some()
+                || attribute.handling.keeps_unconfigured
+                    && matches!(attribute.reset, Some(Reset::To(_)))
                 || attribute.is_enforced() && attribute.presence == Presence::OptionalComputed =>
             {
                 Some(Self::Initial)

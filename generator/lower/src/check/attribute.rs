@@ -3,7 +3,7 @@
 use super::findings::{Findings, literal_words, type_words};
 use crate::model::{
     Attribute, AttributeMap, Clear, Equality, Fact, Form, Kind, Literal, OnDestroy, PlanRule,
-    Presence, Resource, Sent,
+    Presence, Reset, Resource, Sent,
 };
 use crate::naming;
 
@@ -109,7 +109,11 @@ fn check_attribute(place: &str, attribute: &Attribute, owner: Owner, findings: &
     {
         findings.add(place, "clear", "it is required, so it is never removed");
     }
-    if let Some(default) = &attribute.default {
+    let mapped_reset = match attribute.effective_reset() {
+        Some(Reset::To(value)) if attribute.handling.keeps_unconfigured => Some(&**value),
+        _ => None,
+    };
+    if let Some(default) = attribute.default.as_ref().or(mapped_reset) {
         let allowed = [Presence::OptionalComputed, Presence::Constant];
         let filled = owner == Owner::Action && attribute.presence == Presence::Optional;
         if !allowed.contains(&attribute.presence) && !filled {

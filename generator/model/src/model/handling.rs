@@ -21,6 +21,9 @@ pub struct Handling {
     /// An imported value takes the place of the documented default.
     #[serde(skip_serializing_if = "is_false")]
     pub keeps_imported: bool,
+    /// Only a removal resets it: a value that users have never configured stays, although the default is known.
+    #[serde(skip_serializing_if = "is_false")]
+    pub keeps_unconfigured: bool,
     /// Removing it resets it, because a follow-up request can.
     #[serde(skip_serializing_if = "is_false")]
     pub reset_by_follow_up: bool,
@@ -81,6 +84,7 @@ impl Attribute {
         handling.sent_back &= !topics.contains(&Topic::SENT);
         handling.survives_renames &= !topics.contains(&Topic::PLAN);
         handling.keeps_imported &= !topics.contains(&Topic::REMOVAL);
+        handling.keeps_unconfigured &= !topics.contains(&Topic::REMOVAL);
         handling.reset_by_follow_up &= !topics.contains(&Topic::REMOVAL);
     }
 }

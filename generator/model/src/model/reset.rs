@@ -12,7 +12,7 @@ pub enum Reset {
     Server,
     /// Like `Server`, for a nullable property, which is sent as null.
     Null,
-    /// The default that the document states.
+    /// The default that the document states, or the mapping beside `clear: reset`.
     To(Box<Literal>),
 }
 
@@ -57,8 +57,9 @@ impl Attribute {
 
     /// Whether the provider plans the default while it is not configured.
     pub fn is_enforced(&self) -> bool {
-        self.effective_reset()
-            .is_some_and(|reset| matches!(reset, Reset::To(_)) || self.kind == super::Kind::Boolean)
+        let has_default =
+            |reset: &Reset| matches!(reset, Reset::To(_)) || self.kind == super::Kind::Boolean;
+        self.effective_reset().is_some_and(has_default) && !self.handling.keeps_unconfigured
     }
 
     /// Undoes the reset, for a value that the server turns out to choose.

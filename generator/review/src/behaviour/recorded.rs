@@ -75,6 +75,10 @@ pub fn take_of_attribute(attribute: &mut Attribute) -> Recorded {
         ),
         ("removal.keeps_imported", take(&mut handling.keeps_imported)),
         (
+            "removal.keeps_unconfigured",
+            take(&mut handling.keeps_unconfigured),
+        ),
+        (
             "provider.optional_parameter",
             take(&mut handling.optional_default),
         ),

@@ -423,6 +423,10 @@ pub fn fine_print(chain: &[&Attribute]) -> Vec<String> {
         ),
         (handling.keeps_imported, "keeps an imported value"),
         (
+            handling.keeps_unconfigured,
+            "keeps a value that was never set",
+        ),
+        (
             handling.starts_null,
             "null in a new element unless it is set",
         ),

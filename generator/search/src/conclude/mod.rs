@@ -39,6 +39,8 @@ pub struct Structure {
     pub listed_name: Option<(Steps, Steps)>,
     /// The path of an id that the create requires but the server ignores.
     pub ignored_id: Option<Steps>,
+    /// The possible keys in the headers of the create's response.
+    pub header_keys: Vec<Key>,
 }
 
 /// Why a search has found no structure.
@@ -132,6 +134,7 @@ pub fn conclude(family: &Family, log: &Log) -> Result<Structure, Miss> {
         listed_key: listed(&key.value),
         listed_name,
         ignored_id: ignored_id(&subject, read),
+        header_keys: subject.header_keys().collect(),
         key: key.clone(),
     })
 }

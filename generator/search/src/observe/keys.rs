@@ -174,7 +174,7 @@ impl TestObject<'_> {
         keys(all, Origin::Told)
     }
 
-    fn header_keys(&self) -> impl Iterator<Item = Key> {
+    pub fn header_keys(&self) -> impl Iterator<Item = Key> {
         let headers = self.creation.response.headers.iter();
         headers.filter_map(|(name, value)| {
             Some(Key {

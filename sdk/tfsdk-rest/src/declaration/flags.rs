@@ -22,6 +22,7 @@ const NEVER_READ: u16 = 4096;
 /// Whether users have chosen its write-only twin somewhere in this object. See `value::withheld`.
 const HAS_TWIN: u16 = 8192;
 const STARTS_NULL: u16 = 16384;
+const KEEPS_UNCONFIGURED: u16 = 32768;
 
 impl Attribute {
     /// States that a computed string stays when the object is renamed. Otherwise one that resembles the old name is
@@ -34,6 +35,12 @@ impl Attribute {
     /// An imported value takes the place of the default of [`Self::resets_to`], so plans do not reset it.
     pub const fn keeps_imported(mut self) -> Self {
         self.flags |= KEEPS_IMPORTED;
+        self
+    }
+
+    /// Only a removal resets it. A value that users have never configured stays, also if the default is known.
+    pub const fn keeps_unconfigured(mut self) -> Self {
+        self.flags |= KEEPS_UNCONFIGURED;
         self
     }
 
@@ -159,6 +166,10 @@ impl Attribute {
 
     pub(crate) fn is_kept_after_import(&self) -> bool {
         self.flags & KEEPS_IMPORTED != 0
+    }
+
+    pub(crate) fn is_kept_unconfigured(&self) -> bool {
+        self.flags & KEEPS_UNCONFIGURED != 0
     }
 
     pub(crate) fn is_sent_back(&self) -> bool {

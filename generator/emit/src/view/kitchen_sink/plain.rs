@@ -114,6 +114,7 @@ pub(super) fn handling() -> Handling {
         sent_back: true,
         survives_renames: true,
         keeps_imported: true,
+        keeps_unconfigured: true,
         lock_version: true,
         may_default_to_true: true,
         never_read: true,

@@ -146,6 +146,9 @@ fn element(name: &str, attribute: &model::Attribute, object: String) -> Expressi
     if attribute.handling.keeps_imported {
         chain = chain.method("keeps_imported", []);
     }
+    if attribute.handling.keeps_unconfigured {
+        chain = chain.method("keeps_unconfigured", []);
+    }
     if attribute.handling.sent_back {
         chain = chain.method("sent_back", []);
     }

@@ -72,6 +72,16 @@ const KEY_GROUPS: [&[&str]; 4] = [
     &["equal", "order"],
 ];
 
+/// Whether the settings have a `default`, and a `clear` that sends something.
+fn states_removal_jointly(settings: &[(impl AsRef<str>, Tree)]) -> bool {
+    let value_of = |key: &str| {
+        let (_, value) = settings.iter().find(|(name, _)| name.as_ref() == key)?;
+        Some(value)
+    };
+    value_of("default").is_some()
+        && value_of("clear").is_some_and(|clear| clear.as_str() != Some("omit"))
+}
+
 /// An attribute's own entry, completed by the given keys of `rules`, which are in file order. A key is
 /// dropped if something of higher precedence decides the same thing or contradicts it.
 pub fn combine(
@@ -105,7 +115,13 @@ pub fn combine(
                     .find(|(name, _)| **name == *key)
                     .cloned(),
             );
-            if !overridden && is_consistent(&Tree::Object(with.clone())) {
+            let joins_removal = !states_removal_jointly(&written) && states_removal_jointly(&with);
+            let has_higher_part = written[..higher]
+                .iter()
+                .any(|(other, _)| ["default", "clear"].contains(&&**other));
+            // `default` and `clear` state a removal together only if one entry has both.
+            let mixes_entries = joins_removal && has_higher_part;
+            if !overridden && !mixes_entries && is_consistent(&Tree::Object(with.clone())) {
                 written = with;
                 taken.push(key);
             }

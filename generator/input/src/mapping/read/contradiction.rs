@@ -13,6 +13,8 @@ enum Condition {
     /// The key is missing, or says `false`.
     NotTrue,
     One(&'static [&'static str]),
+    /// Any value but this string.
+    Except(&'static str),
     /// A list that contains this string.
     Listed(&'static str),
     Object,
@@ -22,7 +24,7 @@ enum Condition {
     /// `reference`, with or without a key.
     Reference,
 }
-use Condition::{Anything, Having, Listed, NotTrue, Null, Object, One, Reference, True};
+use Condition::{Anything, Except, Having, Listed, NotTrue, Null, Object, One, Reference, True};
 
 /// Keys that exclude each other, and why. The error names the first two.
 type Rule = (&'static [(&'static str, Condition)], &'static str);
@@ -118,10 +120,14 @@ const ATTRIBUTE: &[Rule] = &[
     ),
     (
         &[
-            ("default", Anything),
-            ("clear", One(&["send_null", "send_empty", "reset"])),
+            ("default", Except("server")),
+            ("clear", One(&["send_null", "send_empty"])),
         ],
         "an attribute that is removed from the configuration takes its default",
+    ),
+    (
+        &[("default", One(&["server"])), ("clear", One(&["reset"]))],
+        "a removed value either stays or is reset",
     ),
     (&[("stable", True), ("volatile", True)], SURVIVES),
     (&[("stable", Anything), ("volatile", Object)], SURVIVES),
@@ -316,6 +322,7 @@ fn holds(value: Option<&Tree>, condition: Condition) -> bool {
         (Some(_), Anything) => true,
         (Some(value), True) => *value == Tree::Boolean(true),
         (Some(value), One(texts)) => value.as_str().is_some_and(|text| texts.contains(&text)),
+        (Some(value), Except(text)) => value.as_str() != Some(text),
         (Some(value), Listed(text)) => {
             let mut elements = value.elements().iter();
             elements.any(|element| element.as_str() == Some(text))

@@ -73,8 +73,8 @@ impl Fix {
         }
     }
 
-    /// Whether a plan then no longer shows that somebody has changed the unconfigured argument.
-    pub fn hides_drift(&self) -> bool {
+    /// Whether the server chooses the value of the unconfigured argument, which no plan then knows.
+    pub fn leaves_to_server(&self) -> bool {
         self.sets("clear", "reset") || self.sets("default", "server")
     }
 

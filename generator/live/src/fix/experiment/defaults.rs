@@ -19,7 +19,7 @@ impl Experiment<'_> {
     /// Fills `self.table.follows_others`, for two kinds of default:
     ///
     /// - A *needed* one is the only way to remove its argument. These share one object.
-    /// - A *preferable* one could take the place of `clear: reset` or `default: server`, which hide drift. Each gets its
+    /// - A *preferable* one could take the place of `clear: reset` or `default: server`, which name no value. Each gets its
     ///   own object, in which the needed ones differ too.
     pub(super) async fn check_defaults(&mut self) {
         let analysis = self.fixture.analysis;
@@ -29,7 +29,7 @@ impl Experiment<'_> {
                 && !self.test_plan.replaces(path)
                 && let Some(initial) = derive::setting(&self.table, analysis, self.test_plan, path)
             {
-                if fix.hides_drift() {
+                if fix.leaves_to_server() {
                     preferable.push((path.to_owned(), initial));
                 } else if fix.value_of("default").is_some() && !body::is_blank(&initial) {
                     needed.push((path.to_owned(), initial));

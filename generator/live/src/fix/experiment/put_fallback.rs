@@ -13,7 +13,7 @@
 use super::Experiment;
 use super::encoding::Encoding;
 use crate::body;
-use crate::fix::scope::put_beside;
+use crate::fix::scope::{is_below, put_beside};
 use crate::table::trace::select;
 use crate::table::{Argument, Write};
 use gen_lower::lower::spelled;
@@ -131,14 +131,10 @@ impl Experiment<'_> {
     /// Whether the document can delete objects below the object's URL, as with `DELETE /pets/{id}/toys/{toy}`. A `PUT` may
     /// erase those, which the test has not tried.
     fn has_children(&self) -> bool {
-        let update = self.test_plan.resource.operations.update.iter();
-        let object_path = Vec::from_iter(update.flat_map(|update| segments(&update.path)));
         let mut operations = self.fixture.analysis.api.operations.iter().map(spelled);
         operations.any(|(method, path)| {
-            let path = Vec::from_iter(segments(&path));
-            method == Method::Delete
-                && path.len() > object_path.len()
-                && path.starts_with(&object_path)
+            let mut updates = self.test_plan.resource.operations.update.iter();
+            method == Method::Delete && updates.any(|update| is_below(&path, &update.path))
         })
     }
 
@@ -174,18 +170,6 @@ impl Experiment<'_> {
             self.table.has_children = self.has_children();
         }
     }
-}
-
-/// The segments of a path, without the names of its parameters.
-fn segments(path: &str) -> impl Iterator<Item = &str> {
-    let segments = path.split('/').filter(|segment| !segment.is_empty());
-    segments.map(|segment| {
-        if segment.starts_with('{') {
-            "{}"
-        } else {
-            segment
-        }
-    })
 }
 
 /// Returns the only key of a map or JSON document, and the same value under another key: `a` and `{"ab": 1}` for

@@ -8,6 +8,7 @@
 use super::Fixer;
 use crate::draft::{ACTIONS, Addition, edit};
 use crate::fix::derive::Fix;
+use crate::fix::derive::proofs::keeping_unconfigured;
 use serde_json::Value as Json;
 
 impl Fixer<'_> {
@@ -18,6 +19,7 @@ impl Fixer<'_> {
             .as_ref()
             .and_then(|rebuild| edit::parse(&rebuild.mapping))
             .unwrap_or_default();
+        let fix = keeping_unconfigured(fix, self.analysis.model.resources.get(type_name));
         let mut additions = Vec::new();
         for (keys, value) in &fix.entries {
             let mut keys = keys.clone();

@@ -6,7 +6,7 @@ use super::Fixer;
 use crate::draft::{Addition, edit};
 use crate::plan::is_argument;
 use gen_model::model::Kind;
-use serde_json::json;
+use serde_json::{Value as Json, json};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The keys that follow from how an API spells values. Others, such as `default`, say little about an untested resource.
@@ -31,7 +31,8 @@ impl SharedSettings {
             };
             let equal = additions
                 .iter()
-                .filter(|other| is_same_setting(addition, other));
+                .filter(|other| is_same_setting(addition, other))
+                .filter(|other| partner(additions, addition) == partner(additions, other));
             let owners = BTreeSet::from_iter(equal.map(resource_name));
             if owners.len() > 1 {
                 let settings = groups.entry((attribute.to_owned(), owners)).or_default();
@@ -51,9 +52,9 @@ impl SharedSettings {
     }
 
     pub fn includes(&self, addition: &Addition) -> bool {
-        self.settings
-            .values()
-            .any(|setting| is_same_setting(setting, addition))
+        let mut settings = self.settings.values();
+        settings.any(|setting| is_same_setting(setting, addition))
+            && self.owners.contains(&resource_name(addition))
     }
 
     /// The rule that gives the settings to `resources`.
@@ -131,6 +132,18 @@ fn attribute_key(addition: &Addition) -> Option<[&str; 3]> {
         }
         _ => None,
     }
+}
+
+/// The `clear` beside a `default`, or the reverse. They apply together only if one entry or rule has both.
+fn partner<'a>(additions: &'a [Addition], addition: &Addition) -> Option<&'a Json> {
+    let wanted = match attribute_key(addition)? {
+        [resource, attribute, "default"] => [resource, attribute, "clear"],
+        [resource, attribute, "clear"] => [resource, attribute, "default"],
+        _ => return None,
+    };
+    let mut others = additions.iter();
+    let found = others.find(|other| attribute_key(other) == Some(wanted))?;
+    Some(&found.value)
 }
 
 /// `van` for an addition below `resources.van`.

@@ -19,6 +19,7 @@
 //! | Which other writes may the experiment try? | `other_writes` |
 //! | Which operations can a run send in all, for `--dry-run` and the guard? | `calls` |
 //! | Which values does an operation take? | `names` |
+//! | Which children may an object have? | `children` |
 //!
 //! Terms:
 //! - A *family* is a create with the nearby operations that may read, update or delete its objects.
@@ -29,6 +30,7 @@ mod actions;
 mod assumed;
 mod bulk;
 mod calls;
+mod children;
 mod families;
 mod harmful;
 mod ignored;
@@ -38,6 +40,7 @@ mod planning;
 
 pub(crate) use assumed::has_entry_for;
 pub(crate) use calls::uses;
+pub(crate) use children::{is_below, may_have_other_children};
 pub(crate) use names::Names;
 pub(crate) use other_writes::{put_beside, writes_at};
 

@@ -55,6 +55,7 @@ impl ResourceTest<'_, '_> {
         self.check_observed().await;
         self.check_routes().await;
         self.judge_lines();
+        Box::pin(self.check_replaced_update()).await;
         let with_all_lines = self.best.clone();
         let writable = self.writable_lines();
         if writable.len() < with_all_lines.lines.len() {

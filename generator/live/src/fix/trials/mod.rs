@@ -25,7 +25,7 @@
 //! | Does the delete of a parent take the object? | `cascades` |
 //! | Does the example on the page work? | `example` |
 //! | Which attributes hold secrets? | `credentials` |
-//! | Which lines are written? | `conclusion`, `objections` |
+//! | Which lines are written? | `conclusion`, `objections`, `replaced_update` |
 //! | What does the report say of the others? | `remedies`, `missed_proofs`, `unwritten`, `optional_lines`, `describe` |
 //! | Which checks does the user accept or skip, or declare in the mapping? | `overrides` |
 //! | Might an unused operation update or delete the object? | `unused_operations`, `unproven_replacements` |
@@ -62,6 +62,7 @@ mod overrides;
 mod proposals;
 mod prune;
 mod remedies;
+mod replaced_update;
 mod rounds;
 mod routes;
 mod screening;
@@ -86,6 +87,7 @@ use crate::plan::TestPlan;
 use crate::table::Table;
 use gen_lower::report::Analysis;
 use line::{Kind, Line, Need, fixes};
+use replaced_update::OldUpdate;
 use std::cell::RefCell;
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
@@ -105,6 +107,7 @@ struct ResourceTest<'a, 'f> {
     screening: Option<screening::Screening>,
     /// The arguments that a lifecycle has stored by an update.
     updated: RefCell<BTreeSet<String>>,
+    old_update: std::cell::Cell<OldUpdate>,
     conflicts: RefCell<Vec<Conflict>>,
     /// The `Outcome::cascades` of all lifecycles.
     cascades: RefCell<BTreeSet<(String, String)>>,
@@ -176,6 +179,7 @@ pub async fn run(
         settled: BTreeSet::new(),
         screening: None,
         updated: RefCell::default(),
+        old_update: OldUpdate::Unproven.into(),
         conflicts: RefCell::default(),
         cascades: RefCell::default(),
         credentials: RefCell::default(),

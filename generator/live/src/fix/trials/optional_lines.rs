@@ -4,11 +4,12 @@
 
 use super::{Kind, Line, ResourceTest, fixes};
 use crate::draft::Addition;
-use crate::fix::derive::proofs::outputs;
+use crate::fix::derive::proofs::outputs::{self, Children};
 use crate::fix::derive::{self, Fix};
+use crate::fix::scope::may_have_other_children;
 use crate::outcome::{Cell, KeptBy, Step};
 use crate::plan::{TestPlan, is_stated};
-use crate::table::outputs::Renewal;
+use crate::table::outputs::{Renewal, WithChildren};
 use serde_json::json;
 
 impl ResourceTest<'_, '_> {
@@ -154,7 +155,21 @@ impl ResourceTest<'_, '_> {
             .attribute_path()
             .and_then(|name| output_updates.get_key_value(name));
         let token = &self.context.server.token;
-        output.is_none_or(|(name, updates)| outputs::is_proven(name, updates, token))
+        output.is_none_or(|(name, updates)| {
+            outputs::is_proven(name, updates, self.children(name), token)
+        })
+    }
+
+    fn children(&self, output: &str) -> Children {
+        let (by_type, none) = (self.context.with_children.borrow(), WithChildren::default());
+        let seen = by_type.get(self.type_name).unwrap_or(&none);
+        if seen.changed.contains(output) {
+            Children::ChangeIt
+        } else if may_have_other_children(&self.best.analysis, self.type_name, &seen.child_types) {
+            Children::Unknown
+        } else {
+            Children::LeaveIt
+        }
     }
 
     /// The lines with `volatile` that this run does not write.
@@ -173,6 +188,7 @@ impl ResourceTest<'_, '_> {
         let analysis = &self.best.analysis;
         let mut names = self.unchanged_outputs();
         names.retain(|name| !self.is_writable(&stable_line(name)));
+        names.retain(|name| self.children(name) != Children::ChangeIt);
         let pattern = match &names[..] {
             [] => return None,
             [name] => name.clone(),

@@ -96,6 +96,7 @@ fn declared(attribute: &Attribute, step: Step, cell: &Cell) -> Option<&'static s
         (Step::Remove, Cause::NotRemoved)
             if is_limited
                 && attribute.default.is_none()
+                && !attribute.handling.keeps_unconfigured
                 && is_stated(attribute, &["default", "computed"]) =>
         {
             Some("the mapping leaves a removed value to the server")

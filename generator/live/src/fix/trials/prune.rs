@@ -179,7 +179,7 @@ fn only_clears(fix: &Fix) -> bool {
         .iter()
         .all(|(keys, value)| match keys.last().map(String::as_str) {
             Some("clear") => true,
-            // A removal sends a constant default. `default: server` names no value, and hides drift as well.
+            // A removal sends a constant default. `default: server` names no value.
             Some("default") => value != "server",
             _ => false,
         })

@@ -190,7 +190,7 @@ impl ResourceTest<'_, '_> {
 
 /// Whether the line ends a failure by giving something up, so that it passes even where a better one exists.
 fn is_last_resort(fix: &Fix) -> bool {
-    fix.hides_drift()
+    fix.leaves_to_server()
         || fix.forces_replacement()
         || fix.sets("read", "never")
         || fix.value_of("required").is_some()

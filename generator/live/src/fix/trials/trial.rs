@@ -143,6 +143,7 @@ impl ResourceTest<'_, '_> {
         let adjustments_before = self.context.adjustments(self.type_name);
         let mut outcome = Box::pin(run).await?;
         self.check_smallest_create(analysis, &adjustments_before, &mut outcome);
+        self.note_old_update(analysis, &outcome);
         self.conflicts.borrow_mut().append(&mut outcome.conflicts);
         self.cascades.borrow_mut().append(&mut outcome.cascades);
         self.credentials

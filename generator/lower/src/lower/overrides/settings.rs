@@ -117,6 +117,7 @@ pub fn set(attribute: &mut Attribute, entry: &AttributeMapping) {
                 .push(infer::reason("removal.follow_up", because));
         }
     }
+    reset_only_when_removed(attribute, entry);
     match entry.stable {
         Some(true) => presence::keep_as_mapped(attribute),
         Some(false) => attribute.plan = PlanRule::ChangesOnUpdate,
@@ -164,6 +165,25 @@ pub fn set(attribute: &mut Attribute, entry: &AttributeMapping) {
         attribute.reasons.push(Fact::KeepsInferred.because(because));
     }
     attribute.reasons.extend(entry.reasons.iter().cloned());
+}
+
+/// Applies `default` together with `clear`. A removal then sends a known value, and one that users have never configured
+/// stays: `{default: 19, clear: reset}` sends 19, and `{default: server, clear: send_empty}` sends `""`.
+fn reset_only_when_removed(attribute: &mut Attribute, entry: &AttributeMapping) {
+    let reset = match (entry.clear, &entry.default) {
+        (Some(Clear::ByBody), Some(default)) => Reset::To(Box::new(default.clone())),
+        (Some(Clear::ByBody), None) if entry.defaults_to_null() => {
+            attribute.clear = Clear::AlwaysNull;
+            Reset::Null
+        }
+        (Some(Clear::Null | Clear::Empty), None) if entry.server_default => Reset::Server,
+        _ => return,
+    };
+    attribute.presence = Presence::OptionalComputed;
+    attribute.plan = PlanRule::KeepsPriorValue;
+    attribute.reset = Some(reset);
+    attribute.handling.keeps_unconfigured = true;
+    attribute.handling.reset_by_follow_up |= attribute.sent == Sent::Never && !attribute.replaces;
 }
 
 /// Makes an attribute and all its members computed.

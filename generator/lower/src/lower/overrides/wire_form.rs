@@ -159,7 +159,7 @@ fn respell(attribute: &mut Attribute, form: &WireForm, entry: &AttributeMapping)
         }
     }
     let reset = match &mut attribute.reset {
-        Some(Reset::To(value)) => Some(&mut **value),
+        Some(Reset::To(value)) if entry.default.is_none() => Some(&mut **value),
         _ => None,
     };
     let default = attribute

@@ -74,6 +74,7 @@ fn words_of_attributes() {
             ("{computed: true, replace: true}", "computed", "replace"),
             ("{computed: true, clear: omit}", "computed", "clear"),
             ("{default: a, clear: send_null}", "default", "clear"),
+            ("{default: server, clear: reset}", "default", "clear"),
             ("{stable: true, volatile: true}", "stable", "volatile"),
             ("{stable: true, volatile: {with: b}}", "stable", "volatile"),
             (

@@ -11,7 +11,7 @@ use crate::table::Table;
 use gen_lower::report::Analysis;
 use gen_model::model::Kind;
 
-/// The best `default`, `clear` or `optional` for each argument that the model has wrong.
+/// The best `default` or `clear` for each argument that the model has wrong.
 pub fn removal_lines(table: &Table, analysis: &Analysis, test_plan: &TestPlan) -> Vec<Fix> {
     let needs = unconfigured::needs(&Facts::new(table, analysis, test_plan));
     needs

@@ -43,7 +43,7 @@ impl OptionalArgument<'_> {
             .then(|| Fix::observed_default(&self.path, initial))
     }
 
-    /// The default as an alternative to a fix that works but hides drift. That takes the best evidence.
+    /// The default as an alternative to a fix that works but names no value. That takes the best evidence.
     pub(super) fn independent_default(&self) -> Option<Fix> {
         let initial = self.initial.as_ref()?;
         let is_keyword_or_setting =

@@ -1,4 +1,4 @@
-//! Chooses `default`, `clear` or `optional` for one optional argument, from the observations about it.
+//! Chooses `default` or `clear` for one optional argument, from the observations about it.
 //!
 //! The first row that applies decides:
 //!
@@ -67,9 +67,8 @@ impl OptionalArgument<'_> {
             return Vec::new();
         };
         match self.independent_default() {
-            // With `clear: reset` or `default: server`, plans do not show that someone has changed the unconfigured
-            // argument. With a constant default they do, so that is tried first.
-            Some(default) if fix.hides_drift() => vec![default, fix],
+            // With a constant default, the plan of a removal shows the value, so that is tried first.
+            Some(default) if fix.leaves_to_server() => vec![default, fix],
             _ => vec![fix],
         }
     }
@@ -156,9 +155,8 @@ impl OptionalArgument<'_> {
                 "an empty value clears it on the server",
             ))
         } else if self.works(Removal::Plain) && self.is_optional_computed() && !self.is_time {
-            // Omitting it works, but a computed argument keeps its value. A time stays computed: the server may set it
-            // later.
-            Some(self.entry("optional", true, "an update without it has cleared it"))
+            // Omitting it works, but a computed argument keeps its value. So may a time, which the server may set later.
+            Some(self.entry("clear", "reset", "an update without it has cleared it"))
         } else if self.works(Removal::Initial) {
             self.constant_default()
         } else {

@@ -4,6 +4,7 @@
 //! and yet gives a limit to an imported coupon whose `uses` is null.
 
 use super::Kind;
+use super::unconfigured::resets_members;
 use crate::body::{self, covers, is_blank};
 use crate::fix::derive::evidence::{
     in_create, is_stored_by_update, is_two_valued, lost_null, sighting, stores_null,
@@ -19,6 +20,9 @@ use std::collections::BTreeSet;
 
 /// A mark with one of these in its name or value is no state that users would configure.
 const OF_DELETION: [&str; 3] = ["delet", "destroy", "remov"];
+
+const RESETS_IMPORTED: &str =
+    "a plan would then reset an imported value that the configuration omits";
 
 /// All that a test has seen of one resource.
 pub struct Evidence<'a> {
@@ -47,6 +51,8 @@ impl<'a> Evidence<'a> {
                 Kind::NeverRead => self.against_never_read(path),
                 Kind::Default => self.against_default(path, value),
                 Kind::ServerDefault => self.against_server_default(path),
+                Kind::Reset => self.against_reset(path, fix),
+                Kind::Optional => self.against_optional(path, fix),
                 Kind::Required => self.against_required(path),
                 Kind::Computed => self.against_computed(path),
                 Kind::Unlisted => Some("no test can prove such a line".to_owned()),
@@ -74,6 +80,10 @@ impl<'a> Evidence<'a> {
                     .to_owned(),
             );
         }
+        let was_computed = attribute.presence == Presence::OptionalComputed;
+        if default.is_object() && was_computed && resets_members(attribute) {
+            return Some(RESETS_IMPORTED.to_owned());
+        }
         if let Some(sign) = lost_null(&self.facts(), path, attribute, default) {
             return Some(format!("{sign}, and no configuration could then have null"));
         }
@@ -100,6 +110,19 @@ impl<'a> Evidence<'a> {
         let is_removed = attribute.presence == Presence::Optional || attribute.is_removable();
         (is_removed && !is_two_valued(attribute) && stores_null(&self.facts(), path))
             .then(|| "a removal stores null, which no configuration could then do".to_owned())
+    }
+
+    /// Without a `default`, the line makes every plan turn the flag off.
+    fn against_reset(&self, path: &str, fix: &Fix) -> Option<String> {
+        let attribute = self.before(path)?;
+        let was_left_alone = is_two_valued(attribute) && !attribute.is_enforced();
+        (was_left_alone && fix.value_of("default").is_none()).then(|| RESETS_IMPORTED.to_owned())
+    }
+
+    fn against_optional(&self, path: &str, fix: &Fix) -> Option<String> {
+        let attribute = self.original?.attributes.find(path)?;
+        let was_kept = attribute.presence == Presence::OptionalComputed && attribute.is_readable();
+        (was_kept && fix.value_of("computed").is_none()).then(|| RESETS_IMPORTED.to_owned())
     }
 
     fn against_required(&self, path: &str) -> Option<String> {

@@ -7,7 +7,7 @@ use super::Lines;
 use super::names::key_attribute;
 use crate::body;
 use crate::fix::derive::Fix;
-use gen_model::model::{Presence, Resource};
+use gen_model::model::{Presence, Resource, Told};
 use gen_search::{Entries, Origin, Step, tree};
 use serde_json::Value as Json;
 
@@ -36,7 +36,7 @@ impl Lines<'_> {
         None
     }
 
-    /// Whether the attribute is computed, and both the create and the read have returned `value` for it.
+    /// Whether the attribute is computed, and the model gets `value` for it when it creates the object.
     fn is_returned_id(&self, resource: &Resource, name: &str, value: &Json) -> bool {
         let attribute = resource.attributes.find(name);
         let is_computed =
@@ -45,7 +45,28 @@ impl Lines<'_> {
             let state = self.decoded(resource, &step.object);
             tree::text(body::get(&state, name)) == tree::text(value)
         };
-        is_computed && has_value(&self.structure.create) && has_value(&self.structure.read)
+        let is_in_body = has_value(&self.structure.create) && has_value(&self.structure.read);
+        let is_found = resource.find.is_some()
+            && has_value(self.structure.list.as_ref().unwrap_or(&self.structure.read));
+        is_computed && (is_in_body || is_found || self.is_beside_object(resource, value))
+    }
+
+    /// Whether the create's response has `value` where the model's `id` points, or else in the `Location` header.
+    fn is_beside_object(&self, resource: &Resource, value: &Json) -> bool {
+        let is_in_header = |wanted: &str| {
+            self.structure.header_keys.iter().any(|key| {
+                matches!(&key.origin, Origin::Header(name) if name.eq_ignore_ascii_case(wanted))
+                    && tree::is_same(&key.value, value)
+            })
+        };
+        match &resource.operations.create.told {
+            Some(Told::Answer(pointer)) => {
+                let id = self.structure.create.response.pointer(pointer);
+                id.is_some_and(|id| tree::is_same(id, value))
+            }
+            Some(Told::Header(name)) => is_in_header(name),
+            None => is_in_header("location"),
+        }
     }
 
     /// Proposes `replace` for the argument that the kept id repeats. Its trial drops the line if a rename works.

@@ -59,7 +59,9 @@ fn depends_on_type(retained: &Attribute, inferred: &Attribute, mapped: MappedDec
     let has_new_equality = mapped.equality && !in_lock.equality;
     // Required and optional can be copied. Another default, or a change to or from computed, cannot.
     let is_set_alike = retained.presence.is_argument() == inferred.presence.is_argument()
-        && retained.default == inferred.default;
+        && retained.default == inferred.default
+        && retained.handling.keeps_unconfigured == inferred.handling.keeps_unconfigured
+        && (!inferred.handling.keeps_unconfigured || retained.reset == inferred.reset);
     let has_new_presence = mapped.presence && !is_set_alike;
     has_new_validators || has_new_equality || has_new_presence
 }

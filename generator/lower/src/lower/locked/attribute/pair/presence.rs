@@ -96,6 +96,7 @@ fn keep_optional(pair: Pair<'_>, merged: &mut Attribute) {
     } = pair;
     (merged.presence, merged.plan, merged.clear) = (locked.presence, locked.plan, locked.clear);
     (merged.default, merged.reset) = (locked.default.clone(), locked.reset.clone());
+    merged.handling.keeps_unconfigured = locked.handling.keeps_unconfigured;
     // A follow-up request can reset the value on removal, which the locked attribute may not have known.
     if inferred.handling.reset_by_follow_up && locked.presence == inferred.presence {
         merged.reset = merged.reset.take().or(inferred.reset.clone());
