@@ -1,45 +1,30 @@
-//! One binary for all tests that span crates.
+//! One binary for all tests that span crates. A folder is a subject, and `tests/README.md` says where a test goes.
+//!
+//! A module such as `slow` gives its tests their tier. With `#[path = ""]`, their files stay in the subject's folder.
 
-mod acceptance;
-mod advice;
-mod api_quirks;
-mod authentication;
-mod case_lifecycles;
-mod cases;
-mod ci;
-mod commands;
-mod compatibility;
-mod conventions;
-mod convergence;
-mod diagnostics;
-mod evolve;
-mod examples;
-mod exercises;
-mod extending;
-mod golden;
-mod hostile_crate;
-mod inference;
+mod generation;
 mod language;
-mod layout;
-mod lifecycle;
-mod live;
-mod live_hazards;
-mod mapping;
 mod mock;
-mod model;
-mod names;
-mod operations;
-mod parameters;
-mod protocol;
-mod protocol_codegen;
-mod publishing;
+mod project;
 mod random;
-mod real_documents;
 mod real_servers;
-mod round_trip;
-mod sweep;
-mod takeover;
-mod vocabulary;
+mod runtime;
+
+/// These start `gen` thousands of times, or build further programs.
+#[path = ""]
+mod slow {
+    pub(crate) mod commands;
+    pub(crate) mod live;
+    pub(crate) mod publishing;
+    pub(crate) mod upgrades;
+}
+
+#[path = ""]
+mod corpus {
+    mod real_documents;
+}
+
+use slow::{commands, live, publishing, upgrades};
 
 #[global_allocator]
 static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;

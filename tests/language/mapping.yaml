@@ -1,4 +1,4 @@
-# The whole vocabulary in one mapping; `wanted.txt` and `tests/it/mapping.rs` state its effects.
+# The whole vocabulary in one mapping; `wanted.txt` and `tests/it/language/mapping.rs` state its effects.
 $schema: ../../docs/mapping.schema.json
 version: 7
 include: [parts/*.mapping.yaml]

@@ -26,7 +26,7 @@ pub fn document(name: &str, file: &str) -> PathBuf {
 }
 
 impl RealProvider {
-    /// Generates provider `name` from `document` with the file `mapping` of `tests/it/real_servers`,
+    /// Generates provider `name` from `document` with the file `mapping` of `tests/it`,
     /// and builds it.
     ///
     /// # Panics
@@ -35,7 +35,7 @@ impl RealProvider {
         let folder = tempfile::tempdir().expect("a folder");
         let program = format!("terraform-provider-{name}");
         let output = folder.path().join(&program);
-        let file = build::root().join("tests/it/real_servers").join(mapping);
+        let file = build::root().join("tests/it").join(mapping);
         let run = Command::new(build::program("gen"))
             .arg("provider")
             .arg("--spec")

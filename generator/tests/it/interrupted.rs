@@ -83,41 +83,6 @@ fn kill_while_writing(mut child: Child, around: &Path, later: Duration) {
 }
 
 #[test]
-fn a_killed_run_leaves_each_file_old_or_new() {
-    let place = tempfile::tempdir().expect("a folder");
-    let out = place.path().join("crate");
-    finish(start(&out, &[]), 0);
-    let new = files(&out);
-    // What is written once belongs to the user then, and stays as it is.
-    let old: BTreeMap<_, _> = new
-        .iter()
-        .map(|(path, text)| match is_replaced(path, text) {
-            true => (path.clone(), format!("{text}\n# old\n")),
-            false => (path.clone(), text.clone()),
-        })
-        .collect();
-    for step in 0..12 {
-        for (path, text) in &old {
-            std::fs::write(path, text).expect("written");
-        }
-        let later = Duration::from_micros(step * 500);
-        kill_while_writing(start(&out, &[]), &out, later);
-        let found = files(&out);
-        assert!(found.keys().eq(new.keys()), "after {later:?}");
-        for (path, text) in found {
-            assert!(
-                text == old[&path] || text == new[&path],
-                "{} after {later:?}",
-                path.display()
-            );
-        }
-    }
-    finish(start(&out, &[]), 0);
-    assert_eq!(files(&out), new);
-    finish(start(&out, &["--check"]), 0);
-}
-
-#[test]
 #[ignore = "slow"]
 fn a_killed_run_leaves_no_new_folder_or_a_whole_one() {
     let place = tempfile::tempdir().expect("a folder");
@@ -136,17 +101,56 @@ fn a_killed_run_leaves_no_new_folder_or_a_whole_one() {
     }
 }
 
-#[test]
-#[ignore = "slow"]
-fn runs_at_the_same_time_do_not_hinder_each_other() {
-    let place = tempfile::tempdir().expect("a folder");
-    for round in 0..4 {
-        let out = place.path().join(format!("crate{round}"));
-        let runs: Vec<_> = (0..3).map(|_| start(&out, &[])).collect();
-        for run in runs {
-            finish(run, 0);
+mod exhaustive {
+    use super::*;
+
+    #[test]
+    fn a_killed_run_leaves_each_file_old_or_new() {
+        let place = tempfile::tempdir().expect("a folder");
+        let out = place.path().join("crate");
+        finish(start(&out, &[]), 0);
+        let new = files(&out);
+        // What is written once belongs to the user then, and stays as it is.
+        let old: BTreeMap<_, _> = new
+            .iter()
+            .map(|(path, text)| match is_replaced(path, text) {
+                true => (path.clone(), format!("{text}\n# old\n")),
+                false => (path.clone(), text.clone()),
+            })
+            .collect();
+        for step in 0..12 {
+            for (path, text) in &old {
+                std::fs::write(path, text).expect("written");
+            }
+            let later = Duration::from_micros(step * 500);
+            kill_while_writing(start(&out, &[]), &out, later);
+            let found = files(&out);
+            assert!(found.keys().eq(new.keys()), "after {later:?}");
+            for (path, text) in found {
+                assert!(
+                    text == old[&path] || text == new[&path],
+                    "{} after {later:?}",
+                    path.display()
+                );
+            }
         }
+        finish(start(&out, &[]), 0);
+        assert_eq!(files(&out), new);
         finish(start(&out, &["--check"]), 0);
-        assert_eq!(temporary(place.path()), 0);
+    }
+
+    #[test]
+    #[ignore = "slow"]
+    fn runs_at_the_same_time_do_not_hinder_each_other() {
+        let place = tempfile::tempdir().expect("a folder");
+        for round in 0..4 {
+            let out = place.path().join(format!("crate{round}"));
+            let runs: Vec<_> = (0..3).map(|_| start(&out, &[])).collect();
+            for run in runs {
+                finish(run, 0);
+            }
+            finish(start(&out, &["--check"]), 0);
+            assert_eq!(temporary(place.path()), 0);
+        }
     }
 }

@@ -1,12 +1,10 @@
 //! The integration tests of this crate, in one binary so that they are linked once.
 
-mod command;
 mod corpus;
 mod discriminators;
 mod hostile;
 mod inputs;
 mod installed;
-mod interrupted;
 mod loading;
 mod middle;
 mod mutation;
@@ -15,6 +13,12 @@ mod order;
 mod remote;
 mod standards;
 mod walkers;
+
+#[path = ""]
+mod slow {
+    mod command;
+    mod interrupted;
+}
 
 // For the walker of the runtime, which `walkers` compiles.
 use tfsdk_rest::declaration;

@@ -138,12 +138,6 @@ fn mutated_documents_end_well() {
     assert_mutations_end_well(Vec::new());
 }
 
-#[test]
-#[ignore = "needs the corpus"]
-fn mutated_real_documents_end_well() {
-    assert_mutations_end_well(crate::corpus::documents());
-}
-
 fn assert_mutations_end_well(more: Vec<PathBuf>) {
     let number = |name: &str| Some(std::env::var(name).ok()?.parse::<u64>().expect(name));
     let count = number("MUTATIONS").unwrap_or(SAMPLE);
@@ -201,4 +195,14 @@ fn places_of_mutated_nodes_are_found() {
         pointer: found[3].clone(),
     };
     assert_eq!(sources.origin(&position), position);
+}
+
+mod corpus {
+    use super::*;
+
+    #[test]
+    #[ignore = "needs the corpus"]
+    fn mutated_real_documents_end_well() {
+        assert_mutations_end_well(crate::corpus::documents());
+    }
 }

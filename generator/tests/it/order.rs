@@ -89,18 +89,6 @@ fn difference(path: &Path) -> Option<String> {
     None
 }
 
-#[test]
-#[ignore = "slow"]
-fn shuffled_documents_make_the_same_bytes() {
-    assert_order_is_irrelevant(cases());
-}
-
-#[test]
-#[ignore = "needs the corpus"]
-fn shuffled_real_documents_make_the_same_bytes() {
-    assert_order_is_irrelevant(crate::corpus::documents());
-}
-
 fn assert_order_is_irrelevant(mut documents: Vec<PathBuf>) {
     let all = std::env::var("ORDER").is_ok_and(|wanted| wanted == "all");
     documents.retain(|path| {
@@ -119,4 +107,24 @@ fn assert_order_is_irrelevant(mut documents: Vec<PathBuf>) {
         }
     }
     assert!(faults.is_empty(), "{}", faults.join("\n"));
+}
+
+mod exhaustive {
+    use super::*;
+
+    #[test]
+    #[ignore = "slow"]
+    fn shuffled_documents_make_the_same_bytes() {
+        assert_order_is_irrelevant(cases());
+    }
+}
+
+mod corpus {
+    use super::*;
+
+    #[test]
+    #[ignore = "needs the corpus"]
+    fn shuffled_real_documents_make_the_same_bytes() {
+        assert_order_is_irrelevant(crate::corpus::documents());
+    }
 }

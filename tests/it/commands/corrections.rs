@@ -1,7 +1,7 @@
 //! A correction reaches every type and command that it concerns.
 
 use super::{Project, assert_has};
-use crate::convergence::api::document;
+use crate::runtime::convergence::api::document;
 use serde_json::json;
 
 fn exercise(name: &str) -> Project {

@@ -53,7 +53,7 @@ fn text_of_the_document_stays_text_in_every_format() {
 
 #[test]
 fn an_unused_delete_has_its_effect_in_text_and_its_stored_reason_in_json() {
-    let document = crate::inference::conventions::document(
+    let document = crate::generation::inference::conventions::document(
         "post /beds name Bed=id,name
         get /beds/{id} - Bed=id,name
         delete /beds/{id} - -

@@ -1,7 +1,7 @@
 //! `gen explain`
 
 use super::{GARDEN, Project, assert_has, elements};
-use crate::cases;
+use crate::generation::cases;
 
 #[test]
 fn an_attribute_leads_to_its_lines_in_document_and_mapping() {
@@ -151,7 +151,7 @@ fn a_code_needs_no_document() {
 
 #[test]
 fn removing_a_create_only_value_replaces_the_object_or_keeps_the_value() {
-    let document = crate::inference::conventions::document(
+    let document = crate::generation::inference::conventions::document(
         "post /beds name,engraving,covered?,soil@Soil Bed=id,name,engraving,covered?,soil@Soil
         get /beds/{id} - Bed=id,name,engraving,covered?,soil@Soil
         patch /beds/{id} name -

@@ -1,7 +1,7 @@
 //! jq expressions in the commands that check, show, store and test a mapping.
 
 use super::{Project, assert_has};
-use crate::convergence::api::document;
+use crate::runtime::convergence::api::document;
 use serde_json::json;
 
 const THOUSANDTHS: &str = "attributes: {size: {to: {jq: '. * 1000'}, from: {jq: '. / 1000'}}}";

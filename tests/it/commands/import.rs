@@ -448,10 +448,11 @@ fn a_short_credential_is_masked_without_garbling_other_words() {
 
 #[tokio::test]
 async fn a_list_with_a_nested_parent_is_not_said_to_be_missing() {
-    let project = Project::new(&crate::convergence::shared_lists::nested_names().to_string());
+    let project =
+        Project::new(&crate::runtime::convergence::shared_lists::nested_names().to_string());
     project.write(
         "mapping.yaml",
-        crate::convergence::shared_lists::NESTED_NAMES,
+        crate::runtime::convergence::shared_lists::NESTED_NAMES,
     );
     let api = FakeApi::scripted(|_, _| (200, json!([])));
     for words in ["import", "import --set metadata.namespace=a"] {

@@ -1,7 +1,7 @@
 //! `gen import` writes a reference where the target is imported too and no cycle results.
 
 use super::{Project, assert_has};
-use crate::inference::conventions::document;
+use crate::generation::inference::conventions::document;
 use fake_api::FakeApi;
 use serde_json::json;
 

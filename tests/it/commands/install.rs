@@ -1,7 +1,7 @@
 //! `gen install`
 
 use super::{Project, assert_has};
-use crate::convergence::api::{Store, document};
+use crate::runtime::convergence::api::{Store, document};
 use fake_api::FakeApi;
 use serde_json::{Value as Json, json};
 use std::fs;

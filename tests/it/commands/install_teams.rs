@@ -2,7 +2,7 @@
 
 use super::install::{project, version, widgets};
 use super::{Project, assert_has};
-use crate::convergence::api::Store;
+use crate::runtime::convergence::api::Store;
 use fake_api::FakeApi;
 use serde_json::Value as Json;
 use std::fs;
@@ -81,59 +81,6 @@ impl Machine {
     fn change(&self, size: &str) {
         self.project.write("openapi.yaml", &widgets(size));
     }
-}
-
-#[test]
-#[ignore = "needs Terraform"]
-fn terraform_serves_two_people_and_a_pipeline_through_three_versions() {
-    let server = FakeApi::scripted_with(Store::default(), Store::respond);
-    let shared = tempfile::tempdir().unwrap();
-    let (ann, second) = (Machine::new(), format!("{INSTALL} --name second"));
-    let blocks = ["acme", "second"].map(|name| {
-        format!("provider \"{name}\" {{ endpoint = \"{}\" }}\nresource \"{name}_widget\" \"w\" {{\nname = \"{name}\"\n}}\n", server.url)
-    });
-    let backend = format!(
-        "terraform {{\nbackend \"local\" {{ path = {:?} }}\n}}\n",
-        shared.path().join("state")
-    );
-    ann.project.write("main.tf", &(backend + &blocks.concat()));
-    let release = |author: &Machine| {
-        let installed = author.install(INSTALL);
-        author.install(&second);
-        author.terraform("init -upgrade");
-        author.terraform("apply -auto-approve");
-        author.terraform("apply -refresh-only -auto-approve");
-        let pipeline = Machine::cloning(author);
-        assert_eq!(
-            pipeline.install(&format!("{INSTALL} --locked"))["version"],
-            installed["version"]
-        );
-        pipeline.install(&format!("{second} --locked"));
-        pipeline.terraform("init -lockfile=readonly");
-        pipeline.terraform("plan -detailed-exitcode");
-        assert_eq!(pipeline.project.read(LOCK), author.project.read(LOCK));
-    };
-    release(&ann);
-    let bob = Machine::cloning(&ann);
-    release(&bob);
-    ann.change("string");
-    release(&ann);
-    // Bob never installs the second version.
-    bob.pull(&ann);
-    bob.change("number");
-    release(&bob);
-    assert_has(&bob.project.read(LOCK), &["schema_version: 2"]);
-    ann.pull(&bob);
-    release(&ann);
-    assert_eq!(
-        ann.project.read(".terraform.lock.hcl"),
-        bob.project.read(".terraform.lock.hcl")
-    );
-    let creates = server
-        .take()
-        .into_iter()
-        .filter(|(line, _)| line == "POST /widgets");
-    assert_eq!(creates.count(), 2);
 }
 
 #[test]
@@ -253,4 +200,61 @@ fn a_project_without_a_lock_brings_its_history_from_the_home_folder() {
     assert_eq!(machine.install(INSTALL)["version"], second["version"]);
     assert_has(&machine.project.read(LOCK), &["schema_version: 1"]);
     assert_eq!(machine.project.read("versions.tf"), versions);
+}
+
+mod exhaustive {
+    use super::*;
+
+    #[test]
+    #[ignore = "needs Terraform"]
+    fn terraform_serves_two_people_and_a_pipeline_through_three_versions() {
+        let server = FakeApi::scripted_with(Store::default(), Store::respond);
+        let shared = tempfile::tempdir().unwrap();
+        let (ann, second) = (Machine::new(), format!("{INSTALL} --name second"));
+        let blocks = ["acme", "second"].map(|name| {
+        format!("provider \"{name}\" {{ endpoint = \"{}\" }}\nresource \"{name}_widget\" \"w\" {{\nname = \"{name}\"\n}}\n", server.url)
+    });
+        let backend = format!(
+            "terraform {{\nbackend \"local\" {{ path = {:?} }}\n}}\n",
+            shared.path().join("state")
+        );
+        ann.project.write("main.tf", &(backend + &blocks.concat()));
+        let release = |author: &Machine| {
+            let installed = author.install(INSTALL);
+            author.install(&second);
+            author.terraform("init -upgrade");
+            author.terraform("apply -auto-approve");
+            author.terraform("apply -refresh-only -auto-approve");
+            let pipeline = Machine::cloning(author);
+            assert_eq!(
+                pipeline.install(&format!("{INSTALL} --locked"))["version"],
+                installed["version"]
+            );
+            pipeline.install(&format!("{second} --locked"));
+            pipeline.terraform("init -lockfile=readonly");
+            pipeline.terraform("plan -detailed-exitcode");
+            assert_eq!(pipeline.project.read(LOCK), author.project.read(LOCK));
+        };
+        release(&ann);
+        let bob = Machine::cloning(&ann);
+        release(&bob);
+        ann.change("string");
+        release(&ann);
+        // Bob never installs the second version.
+        bob.pull(&ann);
+        bob.change("number");
+        release(&bob);
+        assert_has(&bob.project.read(LOCK), &["schema_version: 2"]);
+        ann.pull(&bob);
+        release(&ann);
+        assert_eq!(
+            ann.project.read(".terraform.lock.hcl"),
+            bob.project.read(".terraform.lock.hcl")
+        );
+        let creates = server
+            .take()
+            .into_iter()
+            .filter(|(line, _)| line == "POST /widgets");
+        assert_eq!(creates.count(), 2);
+    }
 }

@@ -1,7 +1,7 @@
 //! `gen import` writes no value that looks like a secret.
 
 use super::{Project, assert_has};
-use crate::advice::{line_with, merged};
+use crate::runtime::advice::{line_with, merged};
 use fake_api::FakeApi;
 use serde_json::{Value as Json, json};
 

@@ -1,7 +1,7 @@
 //! The mock fails only a wrong provider: the origin of an invalid value decides, in `gen test` and in the crate.
 
 use super::{Project, assert_has};
-use crate::inference::conventions::document;
+use crate::generation::inference::conventions::document;
 use openapi_mock::Document;
 use serde_json::{Value, json};
 use std::time::Duration;

@@ -6,8 +6,9 @@ const DOCUMENT: &str = include_str!("clusters.yaml");
 const OWN: &str = "handwritten/examples/resources/acme_cluster/resource.tf";
 
 fn file(document: &str, mapping: &str, path: &str) -> String {
-    let model = crate::golden::model_of(document.to_owned(), Some(mapping.to_owned()), "acme");
-    let files = generator::generate(&model, &crate::golden::sdk()).expect("files");
+    let model =
+        crate::generation::golden::model_of(document.to_owned(), Some(mapping.to_owned()), "acme");
+    let files = generator::generate(&model, &crate::generation::golden::sdk()).expect("files");
     Vec::from_iter(files.get(path).expect(path).split_whitespace()).join(" ")
 }
 
@@ -360,7 +361,7 @@ paths:
     get: {summary: Get, responses: *done}
     delete: {responses: {"204": {description: Gone.}}}
 "#;
-    let model = crate::golden::model_of(document.to_owned(), None, "acme");
+    let model = crate::generation::golden::model_of(document.to_owned(), None, "acme");
     assert_eq!(model.resources["acme_hive"].description, "");
     assert_eq!(
         Vec::from_iter(model.data_sources.values().map(|one| &one.description)),

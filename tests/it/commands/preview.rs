@@ -38,7 +38,7 @@ fn terraform_sees_each_saved_mapping_and_the_last_good_one_after_an_error() {
 
 #[test]
 fn it_names_the_code_that_it_cannot_run_and_cleans_up_after_ctrl_c() {
-    let (document, mapping) = crate::golden::inputs("kiosk");
+    let (document, mapping) = crate::generation::golden::inputs("kiosk");
     let project = Project::new(&document);
     project.write("mapping.yaml", &mapping.expect("a mapping"));
     let mut preview = Preview::start(&mut project.command("preview --watch"));

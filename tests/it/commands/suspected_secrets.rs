@@ -196,6 +196,6 @@ fn the_key_of_another_type_is_no_secret() {
     let document = include_str!(
         "../../scenarios/apply/secrets/qualified-identifier-key-is-not-a-secret/openapi.yaml"
     );
-    let model = crate::golden::model_of(document.to_owned(), None, "acme");
+    let model = crate::generation::golden::model_of(document.to_owned(), None, "acme");
     assert!(!model.resources["acme_shelf"].attributes["warehouse_acme_key"].sensitive);
 }

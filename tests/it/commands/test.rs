@@ -1,7 +1,7 @@
 //! `gen test`, and the test files of `gen provider`.
 
 use super::{Project, assert_has};
-use crate::acceptance::FARM;
+use crate::commands::acceptance::FARM;
 
 #[test]
 fn steps_that_do_not_apply_are_reported_with_the_reason() {
@@ -254,7 +254,7 @@ fn overrides_have_the_encodings_and_limits_of_a_mapping() {
 
 #[test]
 fn steps_that_are_untested_for_one_reason_share_a_line() {
-    let document = crate::inference::conventions::document(
+    let document = crate::generation::inference::conventions::document(
         "post /beds name Bed=id,name
         get /beds/{id} - Bed=id,name
         delete /beds/{id} - -",

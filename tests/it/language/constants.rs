@@ -1,7 +1,7 @@
 //! A constant in place of a path parameter changes its resource, and adds no type.
 
 use super::*;
-use crate::convergence::api::Store;
+use crate::runtime::convergence::api::Store;
 
 const SHOP: &str = "crud /shops/{shop}/widgets name!,size id,name,size
     get /shops/{shop}/widgets - *id,name,size

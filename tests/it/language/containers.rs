@@ -1,7 +1,7 @@
 //! A key on a list, set, map or object reaches its members, or `gen` warns that it does not.
 
 use super::*;
-use crate::convergence::api::{content, document as widgets};
+use crate::runtime::convergence::api::{content, document as widgets};
 use generator::model::{Kind, Returned};
 use tfsdk_testing::Action;
 

@@ -1,7 +1,7 @@
 //! Lines that a reviewer writes for links, singletons, options of the create, imports and lookups do what they say.
 
 use super::*;
-use crate::convergence::api::{Store, text_of};
+use crate::runtime::convergence::api::{Store, text_of};
 use generator::diagnostic::Code;
 use generator::model::{Presence, Sent};
 use tfsdk_testing::Action;

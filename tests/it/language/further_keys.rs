@@ -1,7 +1,7 @@
 //! A key by which a `then` finds the object is not updated by it, wherever the read has that key.
 
 use super::*;
-use crate::convergence::api::Store;
+use crate::runtime::convergence::api::Store;
 use tfsdk_testing::Action;
 
 const CALLS: &str = "post /widgets/add shop!,name!,size -

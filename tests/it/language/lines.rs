@@ -148,54 +148,6 @@ fn behaviour(model: &Provider) -> String {
 }
 
 #[test]
-fn each_key_in_each_position_takes_effect_or_is_reported() {
-    let (document, schema) = (document(CALLS), generator::mapping::schema().to_value());
-    let (mut tried, mut idle) = (0, Vec::new());
-    for (block, position) in POSITIONS {
-        let lower = |line: &str| {
-            lowered(
-                &document,
-                &format!("version: 4\n{}", position.replace('@', line)),
-            )
-        };
-        let (without, known) = lower("");
-        let without = behaviour(&without.unwrap_or_else(|| panic!("{position}: {known:#?}")));
-        for (key, values) in schema["$defs"][block]["properties"].as_object().unwrap() {
-            // Alone, `inferred` keeps what is inferred anyway. `local_lines` tests it beside the keys that it qualifies.
-            let is_pin = PINS.contains(&key.as_str()) && block != "attribute" || key == "inferred";
-            let (mut restated, mut has_effect) = (Vec::new(), false);
-            for value in samples(values)
-                .iter()
-                .filter(|_| !is_pin && !position.contains(&format!("{key}: ")))
-            {
-                let (model, messages) = lower(&format!("{key}: {value}"));
-                let is_reported = messages
-                    .iter()
-                    .filter(|one| !known.contains(one))
-                    .any(|one| one.severity != Severity::Note);
-                let is_same = messages.len() == known.len()
-                    && model.is_some_and(|model| behaviour(&model) == without);
-                // An attribute that is so already has no other value of these keys to try.
-                let states_presence = ["required", "optional", "computed"].contains(&key.as_str())
-                    && value.as_bool() == Some(true);
-                if is_same && !is_reported && !states_presence {
-                    restated.push(position.replace('@', &format!("{key}: {value}")));
-                }
-                let is_idle = messages
-                    .iter()
-                    .any(|one| one.message.contains("has no effect:"));
-                has_effect |= !is_same && !is_idle;
-                tried += 1;
-            }
-            // A value may restate what is inferred, if another one of its key changes that.
-            idle.extend(restated.into_iter().filter(|_| !has_effect));
-        }
-    }
-    assert_eq!(idle, [""; 0]);
-    assert!(tried > 500, "{tried}");
-}
-
-#[test]
 fn a_harmful_line_is_reported_at_its_place_with_the_line_that_corrects_it() {
     let rpc = "post /v1/add name!,size -\npost /v1/get crew size\npost /v1/drop crews[] -";
     let named = "create: POST /v1/add, delete: {call: POST /v1/drop}, read: {call: POST /v1/get";
@@ -252,8 +204,10 @@ fn a_very_large_entry_is_checked_without_its_attributes_and_says_so() {
         let each = |value: serde_json::Value| {
             (0..size).map(move |index| (format!("p{index}"), value.clone()))
         };
-        let document =
-            crate::convergence::api::document("put", each(json!({"type": "string"})).collect());
+        let document = crate::runtime::convergence::api::document(
+            "put",
+            each(json!({"type": "string"})).collect(),
+        );
         let project = crate::commands::Project::new(&document.to_string());
         let attributes = serde_json::Value::from_iter(each(json!({"hide": false})));
         let mapping = json!({"resources": {"widget": {"hooks": [], "attributes": attributes}}});
@@ -266,5 +220,59 @@ fn a_very_large_entry_is_checked_without_its_attributes_and_says_so() {
         assert!(messages.contains("`hooks` has no effect"), "{messages}");
         assert_eq!(messages.contains("`hide` has no effect"), is_checked);
         assert_eq!(messages.contains("too large to check"), !is_checked);
+    }
+}
+
+mod slow {
+    use super::*;
+
+    #[test]
+    fn each_key_in_each_position_takes_effect_or_is_reported() {
+        let (document, schema) = (document(CALLS), generator::mapping::schema().to_value());
+        let (mut tried, mut idle) = (0, Vec::new());
+        for (block, position) in POSITIONS {
+            let lower = |line: &str| {
+                lowered(
+                    &document,
+                    &format!("version: 4\n{}", position.replace('@', line)),
+                )
+            };
+            let (without, known) = lower("");
+            let without = behaviour(&without.unwrap_or_else(|| panic!("{position}: {known:#?}")));
+            for (key, values) in schema["$defs"][block]["properties"].as_object().unwrap() {
+                // Alone, `inferred` keeps what is inferred anyway. `local_lines` tests it beside the keys that it qualifies.
+                let is_pin =
+                    PINS.contains(&key.as_str()) && block != "attribute" || key == "inferred";
+                let (mut restated, mut has_effect) = (Vec::new(), false);
+                for value in samples(values)
+                    .iter()
+                    .filter(|_| !is_pin && !position.contains(&format!("{key}: ")))
+                {
+                    let (model, messages) = lower(&format!("{key}: {value}"));
+                    let is_reported = messages
+                        .iter()
+                        .filter(|one| !known.contains(one))
+                        .any(|one| one.severity != Severity::Note);
+                    let is_same = messages.len() == known.len()
+                        && model.is_some_and(|model| behaviour(&model) == without);
+                    // An attribute that is so already has no other value of these keys to try.
+                    let states_presence = ["required", "optional", "computed"]
+                        .contains(&key.as_str())
+                        && value.as_bool() == Some(true);
+                    if is_same && !is_reported && !states_presence {
+                        restated.push(position.replace('@', &format!("{key}: {value}")));
+                    }
+                    let is_idle = messages
+                        .iter()
+                        .any(|one| one.message.contains("has no effect:"));
+                    has_effect |= !is_same && !is_idle;
+                    tried += 1;
+                }
+                // A value may restate what is inferred, if another one of its key changes that.
+                idle.extend(restated.into_iter().filter(|_| !has_effect));
+            }
+        }
+        assert_eq!(idle, [""; 0]);
+        assert!(tried > 500, "{tried}");
     }
 }

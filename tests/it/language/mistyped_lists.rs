@@ -29,7 +29,7 @@ fn documented(response: &Json, more: &str) -> Json {
         "post /widgets name!,size -\nget /widgets - name\nput /widgets/{{name}} size -\ndelete /widgets/{{name}} - -\n{more}"
     ));
     document["paths"]["/widgets"]["get"]["responses"] =
-        json!({"200": crate::convergence::api::content(response)});
+        json!({"200": crate::runtime::convergence::api::content(response)});
     document
 }
 

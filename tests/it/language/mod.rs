@@ -9,6 +9,7 @@ mod copies;
 mod corrections;
 mod further_keys;
 mod lines;
+mod mapping;
 mod mistyped_lists;
 mod outranking;
 mod path_steps;
@@ -19,7 +20,6 @@ mod plans;
 mod references;
 mod repeated_writes;
 mod requests;
-mod schemas;
 mod seams;
 mod secrets;
 mod selectors;
@@ -28,7 +28,16 @@ mod targets;
 mod value_names;
 mod wire_forms;
 
-use crate::convergence::api::{Api, Response, api};
+#[path = ""]
+mod slow {
+    use super::*;
+
+    pub mod schemas;
+}
+
+use slow::schemas;
+
+use crate::runtime::convergence::api::{Api, Response, api};
 use generator::diagnostic::{Diagnostic, Sink};
 use generator::evolve::Lock;
 use generator::model::Provider;
@@ -39,9 +48,9 @@ use std::path::Path;
 
 const WIDGET: &str = "acme_widget.w";
 
-/// See [`crate::inference::conventions::document`].
+/// See [`crate::generation::inference::conventions::document`].
 fn document(calls: &str) -> Json {
-    let mut document = crate::inference::conventions::document(calls);
+    let mut document = crate::generation::inference::conventions::document(calls);
     document["info"]["title"] = json!("Acme");
     document
 }

@@ -2,7 +2,7 @@
 
 use super::schemas::errors;
 use super::*;
-use crate::convergence::api::document as widgets;
+use crate::runtime::convergence::api::document as widgets;
 
 fn options() -> Json {
     let text = json!({"type": "string"});

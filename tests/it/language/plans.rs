@@ -1,7 +1,7 @@
 //! What a lock keeps of the decisions about plans, and the lines about outputs that are refused.
 
 use super::{lowered, regenerated};
-use crate::convergence::api::document;
+use crate::runtime::convergence::api::document;
 use generator::model::{Attribute, Provider};
 use serde_json::{Value as Json, json};
 

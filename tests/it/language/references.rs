@@ -2,7 +2,7 @@
 
 use super::schemas::{errors, served, writes};
 use super::*;
-use crate::convergence::api::Store;
+use crate::runtime::convergence::api::Store;
 use tfsdk_testing::Action;
 
 const RULE: &str =

@@ -1,12 +1,12 @@
 //! The mapping corrects a schema without an overlay: `type`, `undocumented` and `default: null`.
 
 use super::*;
-use crate::convergence::api::{Store, content, document as widgets};
+use crate::runtime::convergence::api::{Store, content, document as widgets};
 use generator::model::{Kind, Presence};
 use tfsdk_testing::Action;
 
 /// The widgets' server, after a check that the mapping gives no message.
-pub(super) async fn served(
+pub async fn served(
     document: &Json,
     mapping: &str,
     respond: impl Fn(&mut Store, &str, &Json) -> Response + Send + 'static,
@@ -17,7 +17,7 @@ pub(super) async fn served(
 }
 
 /// Creates and updates a widget, and imports it. Returns what the server had after each write.
-pub(super) async fn writes(api: &mut Api, configs: &[Json; 2]) -> [Json; 2] {
+pub async fn writes(api: &mut Api, configs: &[Json; 2]) -> [Json; 2] {
     api.converges(&configs[0]).await;
     let created = api.first();
     assert_eq!(api.plan(&configs[1]).await.action, Action::Update);
@@ -27,7 +27,7 @@ pub(super) async fn writes(api: &mut Api, configs: &[Json; 2]) -> [Json; 2] {
     [created, api.first()]
 }
 
-pub(super) fn errors(document: &Json, mapping: &str) -> String {
+pub fn errors(document: &Json, mapping: &str) -> String {
     let (model, messages) = lowered(document, mapping);
     assert!(model.is_none(), "accepted: {mapping}");
     format!("{messages:?}")
@@ -358,7 +358,7 @@ fn a_pattern_that_refuses_its_own_default_is_not_checked() {
         (text("1h"), true),
         (text(""), true),
     ] {
-        let document = crate::convergence::api::document("put", json!({"rest": schema}));
+        let document = crate::runtime::convergence::api::document("put", json!({"rest": schema}));
         for version in [1, 5] {
             let model = regenerated(None, &document, &mapping(version, ""));
             let validators = &model.resources["acme_widget"].attributes["rest"].validators;

@@ -1,7 +1,7 @@
 //! No key that changes the shape of a value uncovers a secret inside it.
 
 use super::*;
-use crate::convergence::api::document as widgets;
+use crate::runtime::convergence::api::document as widgets;
 use generator::model::AttributeMap;
 
 fn object(properties: Json) -> Json {

@@ -1,7 +1,7 @@
 //! Users write names for the numbers of an enum: by `as`, or because the document has them.
 
 use super::*;
-use crate::convergence::api::document as widgets;
+use crate::runtime::convergence::api::document as widgets;
 use generator::model::{Attribute, Kind, Literal, Migration, Validator};
 use tfsdk_testing::Action;
 

@@ -10,7 +10,7 @@ fn assert_fixed(expected: &str, behaviour: impl FnMut(&mut Call) -> Response + S
     let project = &shop.project;
     let report = project.json("shelf", 1);
     assert_eq!(project.read("mapping.yaml"), None);
-    crate::advice::live::follow(project, &report);
+    crate::runtime::advice::live::follow(project, &report);
     project.json("shelf", 0);
     std::fs::remove_file(project.folder.path().join("mapping.yaml")).expect("removed");
     let fixes = project.json("shelf --fix", 0)["fixes"].to_string();
@@ -31,7 +31,7 @@ fn assert_advised(expected: &str, behaviour: impl FnMut(&mut Call) -> Response +
         text.contains(expected) && text.contains("limits the value"),
         "{report}"
     );
-    crate::advice::live::follow(&shop.project, &report);
+    crate::runtime::advice::live::follow(&shop.project, &report);
     shop.project.json("shelf", 0);
 }
 

@@ -142,37 +142,6 @@ fn hooks_are_proven_and_cannot_write_to_a_foreign_object() {
 }
 
 #[test]
-#[ignore = "slow"]
-fn each_fault_of_a_hook_is_found_without_harm() {
-    let mut shop = shop_that_needs_hooks();
-    for (fault, expected) in [
-        ("value", "wrong"),
-        ("name", "an existing object has the same"),
-        ("prefix", "hook changed the path"),
-        ("query", "hook changed a query parameter"),
-        ("method", "hook changed the method"),
-        ("body", "hook changed a value in the body"),
-        ("panic", "it panicked: planted"),
-        ("exit", "the process of the hooks has ended"),
-        ("after_delete", "planted in after_delete"),
-        ("plan", "Invalid attribute value: planted in plan"),
-        ("plan.name", "planted in plan.name"),
-        ("validate.name", "planted in validate.name"),
-    ] {
-        assert_found(&mut shop, fault, expected);
-    }
-    shop.project
-        .generator("test --lock crate --record")
-        .output()
-        .unwrap();
-    let known = shop
-        .project
-        .read("crate/tests/known_failures.yaml")
-        .unwrap();
-    assert!(known.contains("planted in validate.name"), "{known}");
-}
-
-#[test]
 fn without_the_crate_a_resource_is_listed_once_and_keeps_its_record() {
     let shop = Shop::start(|call| call.usual());
     let project = &shop.project;
@@ -251,4 +220,39 @@ fn a_crate_that_cannot_run_is_reported() {
         known.contains("shop_shelf") && !known.contains("shop_van"),
         "{known}"
     );
+}
+
+mod exhaustive {
+    use super::*;
+
+    #[test]
+    #[ignore = "slow"]
+    fn each_fault_of_a_hook_is_found_without_harm() {
+        let mut shop = shop_that_needs_hooks();
+        for (fault, expected) in [
+            ("value", "wrong"),
+            ("name", "an existing object has the same"),
+            ("prefix", "hook changed the path"),
+            ("query", "hook changed a query parameter"),
+            ("method", "hook changed the method"),
+            ("body", "hook changed a value in the body"),
+            ("panic", "it panicked: planted"),
+            ("exit", "the process of the hooks has ended"),
+            ("after_delete", "planted in after_delete"),
+            ("plan", "Invalid attribute value: planted in plan"),
+            ("plan.name", "planted in plan.name"),
+            ("validate.name", "planted in validate.name"),
+        ] {
+            assert_found(&mut shop, fault, expected);
+        }
+        shop.project
+            .generator("test --lock crate --record")
+            .output()
+            .unwrap();
+        let known = shop
+            .project
+            .read("crate/tests/known_failures.yaml")
+            .unwrap();
+        assert!(known.contains("planted in validate.name"), "{known}");
+    }
 }

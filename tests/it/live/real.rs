@@ -166,61 +166,6 @@ fn powerdns() {
     );
 }
 
-#[test]
-#[ignore = "needs Vault and Terraform"]
-fn vault() {
-    let server = RealServer::start("vault", &[]);
-    let document = get(
-        &server,
-        "/v1/sys/internal/specs/openapi?generic_mount_paths=true",
-    )
-    .1;
-    let project = Project::new(
-        &document,
-        &format!("{}/v1", server.url()),
-        &[("VAULT_TOKEN", "changeme")],
-    );
-    let mapping = "provider: {name: vault, auth: {token: {env: VAULT_TOKEN}}}\nresources: {mount: /sys/mounts, policy_acl: /sys/policies/acl}\n";
-    project.write("mapping.yaml", mapping);
-    let overrides = json!({"resources": {
-        // The server keeps a removed option, whatever is sent.
-        "vault_mount": {"create": {"type": "kv"}, "update": {"options": null}},
-        "vault_policy_acl": {"create": {"policy": "path \"a\" {}"}, "update": {"policy": "path \"b\" {}"}},
-    }});
-    project.write("overrides.yaml", &overrides.to_string());
-    let all = || {
-        ["/v1/sys/mounts", "/v1/sys/policy"]
-            .map(|path| object(&server, path).expect(path)["data"].clone())
-    };
-    let before = all();
-    converge(&project, "mount policy_acl");
-    assert_eq!(all(), before);
-    let read = || object(&server, "/v1/sys/mounts/real");
-    with_terraform(
-        &project,
-        "vault_mount",
-        "path = \"real\"\ntype = \"kv\"",
-        "description",
-        "real",
-        read,
-    );
-}
-
-/// A variable's value is any JSON, and its sample is `{}`.
-#[test]
-#[ignore = "needs Prefect"]
-fn the_tour_of_the_readme_passes_on_prefect() {
-    let server = RealServer::start("prefect", &[]);
-    let document = include_str!("../../../specs/prefect/openapi.yaml");
-    let project = Project::new(document, &format!("{}/api", server.url()), &[]);
-    let report = project.json("--fix", 0);
-    assert_eq!(super::sound(&report), 4, "{report}");
-    assert!(!report["fixes"].to_string().contains("replace"), "{report}");
-    // Each queue of a pool gets the next priority, and null is a conflict.
-    let mapping = project.read("mapping.yaml").unwrap();
-    assert!(mapping.contains("priority:\n        default: server"));
-}
-
 /// What `tests/servers/check` prints.
 fn check(arguments: &[&str]) -> String {
     let output = std::process::Command::new(tests::build::root().join("tests/servers/check"))
@@ -244,24 +189,83 @@ fn judge(name: &str, clean: &[&str]) {
     }
 }
 
-#[test]
-#[ignore = "needs Garage and Terraform"]
-fn garage() {
-    judge("garage", &["bucket", "key", "admin_token"]);
-}
+mod real_servers {
+    use super::*;
 
-#[test]
-#[ignore = "needs Kinto and Terraform"]
-fn kinto() {
-    judge("kinto", &["account", "bucket", "group", "collection"]);
-}
+    #[test]
+    #[ignore = "needs Vault and Terraform"]
+    fn vault() {
+        let server = RealServer::start("vault", &[]);
+        let document = get(
+            &server,
+            "/v1/sys/internal/specs/openapi?generic_mount_paths=true",
+        )
+        .1;
+        let project = Project::new(
+            &document,
+            &format!("{}/v1", server.url()),
+            &[("VAULT_TOKEN", "changeme")],
+        );
+        let mapping = "provider: {name: vault, auth: {token: {env: VAULT_TOKEN}}}\nresources: {mount: /sys/mounts, policy_acl: /sys/policies/acl}\n";
+        project.write("mapping.yaml", mapping);
+        let overrides = json!({"resources": {
+            // The server keeps a removed option, whatever is sent.
+            "vault_mount": {"create": {"type": "kv"}, "update": {"options": null}},
+            "vault_policy_acl": {"create": {"policy": "path \"a\" {}"}, "update": {"policy": "path \"b\" {}"}},
+        }});
+        project.write("overrides.yaml", &overrides.to_string());
+        let all = || {
+            ["/v1/sys/mounts", "/v1/sys/policy"]
+                .map(|path| object(&server, path).expect(path)["data"].clone())
+        };
+        let before = all();
+        converge(&project, "mount policy_acl");
+        assert_eq!(all(), before);
+        let read = || object(&server, "/v1/sys/mounts/real");
+        with_terraform(
+            &project,
+            "vault_mount",
+            "path = \"real\"\ntype = \"kv\"",
+            "description",
+            "real",
+            read,
+        );
+    }
 
-#[test]
-#[ignore = "needs etcd, dstack, LemonLDAP, Terraform and the corpus"]
-fn mappings_without_overlays_make_all_objects_clean() {
-    let printed = check(&["mapped", "dstack", "etcd", "lemonldap"]);
-    assert!(
-        printed.contains("15 of 15 clean, on 3 of 3 servers"),
-        "{printed}"
-    );
+    /// A variable's value is any JSON, and its sample is `{}`.
+    #[test]
+    #[ignore = "needs Prefect"]
+    fn the_tour_of_the_readme_passes_on_prefect() {
+        let server = RealServer::start("prefect", &[]);
+        let document = include_str!("../../../specs/prefect/openapi.yaml");
+        let project = Project::new(document, &format!("{}/api", server.url()), &[]);
+        let report = project.json("--fix", 0);
+        assert_eq!(crate::live::sound(&report), 4, "{report}");
+        assert!(!report["fixes"].to_string().contains("replace"), "{report}");
+        // Each queue of a pool gets the next priority, and null is a conflict.
+        let mapping = project.read("mapping.yaml").unwrap();
+        assert!(mapping.contains("priority:\n        default: server"));
+    }
+
+    #[test]
+    #[ignore = "needs Garage and Terraform"]
+    fn garage() {
+        judge("garage", &["bucket", "key", "admin_token"]);
+    }
+
+    #[test]
+    #[ignore = "needs Kinto and Terraform"]
+    fn kinto() {
+        judge("kinto", &["account", "bucket", "group", "collection"]);
+    }
+
+    #[test]
+    #[ignore = "needs etcd, dstack, LemonLDAP, Terraform and the corpus"]
+    fn mappings_without_overlays_make_all_objects_clean() {
+        let printed = check(&["mapped", "dstack", "etcd", "lemonldap"]);
+        assert!(
+            printed.contains("15 of 15 clean, on 3 of 3 servers"),
+            "{printed}"
+        );
+    }
 }

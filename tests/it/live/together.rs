@@ -3,7 +3,7 @@
 use super::printed;
 use super::shop::{Call, Response, Shop};
 use super::updates::{sent, vans};
-use crate::advice::live::follow;
+use crate::runtime::advice::live::follow;
 use serde_json::{Value as Json, json};
 
 /// A van has a `shelf_id`, and a shelf has `property`, which `effect` sets from the van's id, or from null.

@@ -48,7 +48,7 @@ fn a_failing_line_of_the_user_stays_and_its_remedy_is_printed() {
     shop.project.write("mapping.yaml", mapping);
     let report = shop.project.json("van --fix", 1);
     assert_eq!(shop.project.read("mapping.yaml").unwrap(), mapping);
-    let lines = crate::advice::live::follow(&shop.project, &report);
+    let lines = crate::runtime::advice::live::follow(&shop.project, &report);
     assert!(lines.contains("from: steps.1.text"), "{lines}");
     shop.project.json("van", 0);
 }
@@ -128,7 +128,7 @@ fn a_run_without_fix_deletes_its_objects_by_the_operation_that_it_has_found() {
     let mapping = "resources: {wagon: {create: POST /vans, read: 'GET /vans/{id}', update: 'PATCH /vans/{id}'}}";
     shop.project.write("mapping.yaml", mapping);
     let report = shop.project.json("wagon", 1);
-    let lines = crate::advice::live::follow(&shop.project, &report);
+    let lines = crate::runtime::advice::live::follow(&shop.project, &report);
     assert!(lines.contains("DELETE /vans/{id}"), "{lines}");
     shop.assert_untouched();
 }

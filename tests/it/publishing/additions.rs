@@ -27,10 +27,10 @@ fn sections_are_merged_by_heading_and_check_notices_them() {
 
 #[test]
 fn every_example_can_be_replaced_on_its_page() {
-    let (document, mapping) = crate::golden::inputs("kiosk");
+    let (document, mapping) = crate::generation::golden::inputs("kiosk");
     let (model, sdk) = (
-        crate::golden::model_of(document, mapping, "kiosk"),
-        crate::golden::sdk(),
+        crate::generation::golden::model_of(document, mapping, "kiosk"),
+        crate::generation::golden::sdk(),
     );
     let examples = Vec::from_iter(generator::view::Crate::new(&model, &sdk).examples());
     let (mut own, mut files) = (Handwritten::default(), FileSet::default());

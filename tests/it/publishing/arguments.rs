@@ -1,7 +1,7 @@
 //! A page says what each argument takes, and nothing that tells customers nothing.
 
 use super::assert_has;
-use crate::golden::{model_of, sdk};
+use crate::generation::golden::{model_of, sdk};
 use generator::generate;
 use serde_json::{Value as Json, json};
 

@@ -1,7 +1,7 @@
 //! What the pages make of a document's descriptions, examples and tags.
 
 use super::{GENERATE, Repository, assert_has};
-use crate::golden::{model_of, sdk};
+use crate::generation::golden::{model_of, sdk};
 use generator::files::FileSet;
 use generator::generate;
 use serde_json::json;

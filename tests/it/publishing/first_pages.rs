@@ -2,7 +2,7 @@
 
 use super::assert_has;
 use crate::commands::Project;
-use crate::golden::{model_of, sdk};
+use crate::generation::golden::{model_of, sdk};
 use generator::generate;
 
 const DOCUMENT: &str = include_str!("shop.yaml");
@@ -109,7 +109,7 @@ fn an_example_has_literals_for_its_own_key_and_for_an_open_object() {
     let calls = "put /plots/{plot_id} Plot=data@Data Plot=data@Data Create or replace a plot
         get /plots/{plot_id} - Plot=data@Data
         delete /plots/{plot_id} - -";
-    let mut document = crate::inference::conventions::document(calls);
+    let mut document = crate::generation::inference::conventions::document(calls);
     document["components"]["schemas"]["Data"] = serde_json::json!({"type": "object",
         "additionalProperties": true, "properties": {"layout": {"type": "object"}}});
     let mapping = "provider: {name: garden}".to_owned();

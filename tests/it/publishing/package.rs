@@ -1,7 +1,7 @@
 //! `gen package`, with small files in place of the runtimes.
 
 use super::{Repository, assert_has};
-use crate::convergence::api::document;
+use crate::runtime::convergence::api::document;
 use fake_api::{FakeApi, Response};
 use serde_json::{Value as Json, json};
 use std::process::Command;

@@ -2,7 +2,7 @@
 
 use super::package::project;
 use super::{Repository, assert_has};
-use crate::convergence::api::{Store, document};
+use crate::runtime::convergence::api::{Store, document};
 use fake_api::FakeApi;
 use serde_json::json;
 use std::io::{BufRead as _, BufReader};

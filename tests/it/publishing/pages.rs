@@ -1,7 +1,7 @@
 //! Registry pages and examples agree with Terraform and with the provider.
 
 use super::{Repository, assert_has};
-use crate::golden::sdk;
+use crate::generation::golden::sdk;
 use generator::{declared, generate};
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
@@ -153,7 +153,7 @@ fn validate_examples(unsupported: &[&str]) {
 
 #[test]
 fn pages_show_the_identity_that_the_provider_has() {
-    for lowered in crate::cases::lowered() {
+    for lowered in crate::generation::cases::lowered() {
         let (case, model, sdk) = (&lowered.folder, &lowered.model, sdk());
         let types = RestProvider::new(declared::provider(model)).resource_types();
         for view in generator::view::Crate::new(model, &sdk).resources() {
@@ -191,7 +191,8 @@ fn pages_show_the_identity_that_the_provider_has() {
 
 #[test]
 fn examples_use_parents_and_the_values_of_the_document() {
-    let model = crate::golden::model_of(include_str!("teams.yaml").to_owned(), None, "club");
+    let model =
+        crate::generation::golden::model_of(include_str!("teams.yaml").to_owned(), None, "club");
     let files = generate(&model, &sdk()).expect("files");
     // Teams and members need each other: the cycle ends at a variable.
     let expected = r#"resource "club_team" "example" {
@@ -241,7 +242,7 @@ fn examples_of_the_mapping_reach_the_page_and_the_folder() {
 #[test]
 fn a_page_says_what_is_waited_for_and_gives_each_timeout_once() {
     let mapping = "resources: {team_member: {timeouts: {create: 7m}, wait: {field: nickname, done: [up, idle], fail: [lost]}}}";
-    let model = crate::golden::model_of(
+    let model = crate::generation::golden::model_of(
         include_str!("teams.yaml").to_owned(),
         Some(mapping.to_owned()),
         "club",
@@ -275,7 +276,11 @@ components:
     Hall: {properties: {id: {type: string, readOnly: true}, heated: {type: boolean}, seats: {type: integer}}}
 ";
     let page = |mapping: &str| {
-        let model = crate::golden::model_of(document.to_owned(), Some(mapping.to_owned()), "club");
+        let model = crate::generation::golden::model_of(
+            document.to_owned(),
+            Some(mapping.to_owned()),
+            "club",
+        );
         let files = generate(&model, &sdk()).expect("files");
         let page = files.get("docs/resources/hall.md").expect("a page");
         page.to_owned()

@@ -1,7 +1,7 @@
 //! Pages and examples can be published as they are.
 
 use super::assert_has;
-use crate::golden::{model_of, sdk};
+use crate::generation::golden::{model_of, sdk};
 use generator::generate;
 
 fn file(mapping: &str, path: &str) -> String {

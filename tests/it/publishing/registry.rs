@@ -148,13 +148,15 @@ fn the_committed_crates_follow_the_rules_of_tfplugindocs() {
         let pages = pages(&build::root().join(format!("generated/terraform-provider-{name}")));
         assert_eq!(faults(&pages), [""; 0]);
         assert!(pages.values().all(|page| page.len() < LARGEST));
-        let (document, mapping) = crate::golden::inputs(name);
+        let (document, mapping) = crate::generation::golden::inputs(name);
         let of_types = pages
             .keys()
             .filter(|path| path.contains('/') && !path.starts_with("guides/"));
         assert_eq!(
             BTreeSet::from_iter(of_types.cloned()),
-            expected(&crate::golden::model_of(document, mapping, name))
+            expected(&crate::generation::golden::model_of(
+                document, mapping, name
+            ))
         );
     }
 }

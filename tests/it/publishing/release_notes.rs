@@ -2,7 +2,7 @@
 
 use super::package::{LOCK, MAPPING, RECORD, RENAMED, package, with_runtimes};
 use super::{Repository, assert_has, registry};
-use crate::convergence::api::document;
+use crate::runtime::convergence::api::document;
 use serde_json::{Value as Json, json};
 
 const GUIDE: &str = "docs/guides/version-2-upgrade.md";

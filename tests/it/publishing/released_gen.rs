@@ -12,7 +12,10 @@ const COMMIT: &str = "GIT_AUTHOR_DATE='@0 +0000' GIT_COMMITTER_DATE='@0 +0000' \
 
 fn project(mapping: &str) -> Repository {
     let project = Repository(tempfile::tempdir().expect("a folder"));
-    project.write("openapi.yaml", &crate::golden::inputs("prefect").0);
+    project.write(
+        "openapi.yaml",
+        &crate::generation::golden::inputs("prefect").0,
+    );
     project.write("mapping.yaml", mapping);
     project
 }
@@ -84,46 +87,51 @@ fn a_crate_follows_the_release_that_regenerates_it_unless_it_is_vendored() {
     project.shell(&format!("{GENERATE} --check"), 0);
 }
 
-#[test]
-#[ignore = "slow"]
-fn a_new_crate_builds_with_its_lock_and_passes_its_tests() {
-    let project = project("resources: {variable: {hooks: [plan]}}");
-    // Cargo keeps a clone for each URL, so every run has the same one.
-    let checkout = build::target().join("released");
-    let commit = commit(&project, &build::root(), &checkout);
-    let url = format!("file://{}", checkout.display());
-    build_gen(&project, &url, &checkout).expect("gen builds");
+mod builds {
+    use super::*;
 
-    project.shell(GENERATE, 0);
-    assert!(!project.path().join("crate/vendored-sdk").exists());
-    let lock = project.read("crate/Cargo.lock");
-    assert_has(&lock, &[&format!("git+{url}?rev={commit}#{commit}")]);
+    #[test]
+    #[ignore = "slow"]
+    fn a_new_crate_builds_with_its_lock_and_passes_its_tests() {
+        let project = project("resources: {variable: {hooks: [plan]}}");
+        // Cargo keeps a clone for each URL, so every run has the same one.
+        let checkout = build::target().join("released");
+        let commit = commit(&project, &build::root(), &checkout);
+        let url = format!("file://{}", checkout.display());
+        build_gen(&project, &url, &checkout).expect("gen builds");
 
-    let run = |program: &mut std::process::Command| {
-        let output = program.output().expect("it starts");
-        let text = String::from_utf8_lossy(&[output.stdout, output.stderr].concat()).into_owned();
-        assert!(output.status.success(), "{program:?}\n{text}");
-        text
-    };
-    let cargo = || build::standalone_cargo(&project.path().join("crate"));
-    let built = run(cargo().args(["build", "--locked"]));
-    assert!(!built.contains("warning"), "{built}");
-    let tested = run(cargo().args(["test", "--locked"]));
-    assert_has(&tested, &["prefect_variable", "test result: ok"]);
+        project.shell(GENERATE, 0);
+        assert!(!project.path().join("crate/vendored-sdk").exists());
+        let lock = project.read("crate/Cargo.lock");
+        assert_has(&lock, &[&format!("git+{url}?rev={commit}#{commit}")]);
 
-    let with_hooks = run(std::process::Command::new(project.path().join("gen"))
-        .args(["test", "--spec", "openapi.yaml", "--lock", "crate"])
-        .env("CARGO_TARGET_DIR", build::standalone_target())
-        .env("CARGO_INCREMENTAL", "0")
-        .current_dir(project.path()));
-    assert_has(&with_hooks, &["hook"]);
+        let run = |program: &mut std::process::Command| {
+            let output = program.output().expect("it starts");
+            let text =
+                String::from_utf8_lossy(&[output.stdout, output.stderr].concat()).into_owned();
+            assert!(output.status.success(), "{program:?}\n{text}");
+            text
+        };
+        let cargo = || build::standalone_cargo(&project.path().join("crate"));
+        let built = run(cargo().args(["build", "--locked"]));
+        assert!(!built.contains("warning"), "{built}");
+        let tested = run(cargo().args(["test", "--locked"]));
+        assert_has(&tested, &["prefect_variable", "test result: ok"]);
 
-    let notices = project.shell(
-        "bash crate/scripts/release.sh notices crate host --locked",
-        0,
-    );
-    let (_, of_runtime) = notices.split_once("= tfsdk-rest ").expect("the runtime");
-    let of_runtime = of_runtime.split("\n========").next().unwrap_or_default();
-    assert_has(of_runtime, &["LICENSE-APACHE", "LICENSE-MIT"]);
-    project.shell(&format!("{GENERATE} --check"), 0);
+        let with_hooks = run(std::process::Command::new(project.path().join("gen"))
+            .args(["test", "--spec", "openapi.yaml", "--lock", "crate"])
+            .env("CARGO_TARGET_DIR", build::standalone_target())
+            .env("CARGO_INCREMENTAL", "0")
+            .current_dir(project.path()));
+        assert_has(&with_hooks, &["hook"]);
+
+        let notices = project.shell(
+            "bash crate/scripts/release.sh notices crate host --locked",
+            0,
+        );
+        let (_, of_runtime) = notices.split_once("= tfsdk-rest ").expect("the runtime");
+        let of_runtime = of_runtime.split("\n========").next().unwrap_or_default();
+        assert_has(of_runtime, &["LICENSE-APACHE", "LICENSE-MIT"]);
+        project.shell(&format!("{GENERATE} --check"), 0);
+    }
 }

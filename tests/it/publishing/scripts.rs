@@ -192,23 +192,6 @@ fn a_given_binary_is_packaged_without_cargo_and_jq_with_a_warning() {
 }
 
 #[test]
-#[ignore = "needs jq"]
-fn the_archive_of_gen_carries_the_licences_of_its_dependencies() {
-    let repository = Repository::new(MAPPING);
-    let archive = build::root().join("scripts/archive");
-    let script = format!(
-        r#"tar -xzf "$({archive:?} --binary "$GEN" --out .)"
-        gen-*/bin/gen-runtime --version
-        cp gen-*/share/doc/gen/THIRD-PARTY-NOTICES.txt ."#
-    );
-    repository.shell(&script, 0);
-    assert_has(
-        &repository.read("THIRD-PARTY-NOTICES.txt"),
-        &["= clap ", "= ring ", "Permission is hereby granted"],
-    );
-}
-
-#[test]
 #[ignore = "needs jq and gpg"]
 fn gpg_verifies_the_signature_of_a_mirrored_release() {
     let script = r#"
@@ -416,5 +399,26 @@ fn try_installs_the_build_of_the_tests_and_install_an_optimised_one() {
             cat .terraform.d/plugins/registry.terraform.io/acme/prefect/{version}/*/*_v{version}"
         );
         assert_eq!(repository.shell(&script, 0), built, "{arguments}");
+    }
+}
+
+mod builds {
+    use super::*;
+
+    #[test]
+    #[ignore = "needs jq"]
+    fn the_archive_of_gen_carries_the_licences_of_its_dependencies() {
+        let repository = Repository::new(MAPPING);
+        let archive = build::root().join("scripts/archive");
+        let script = format!(
+            r#"tar -xzf "$({archive:?} --binary "$GEN" --out .)"
+        gen-*/bin/gen-runtime --version
+        cp gen-*/share/doc/gen/THIRD-PARTY-NOTICES.txt ."#
+        );
+        repository.shell(&script, 0);
+        assert_has(
+            &repository.read("THIRD-PARTY-NOTICES.txt"),
+            &["= clap ", "= ring ", "Permission is hereby granted"],
+        );
     }
 }

@@ -107,52 +107,6 @@ fn a_release_waits_for_the_checks_and_for_a_start_on_each_platform() {
 }
 
 #[test]
-#[ignore = "needs Terraform, OpenTofu, zip, jq and gpg, and compiles the SDK"]
-fn a_new_repository_passes_every_job_from_its_first_push_to_a_release() {
-    let platform = match std::env::consts::ARCH {
-        "aarch64" => "linux_arm64",
-        _ => "linux_amd64",
-    };
-    let mut runner = vendor(".", "");
-    let (checks, release) = (runner.workflow("regeneration"), runner.workflow("release"));
-    let jobs = |workflow: &Json| workflow["jobs"].as_object().map(serde_json::Map::len);
-    assert_eq!((jobs(&checks), jobs(&release)), (Some(2), Some(4)));
-
-    runner.job(&checks, "report", Event::Push, "", 0);
-    runner.job(&checks, "report", Event::PullRequest, "", 0);
-    for cli in ["terraform", "tofu"] {
-        let tested = runner.job(&checks, "test", Event::Push, cli, 0);
-        assert_has(&tested, &["shop_order", "test result: ok"]);
-    }
-
-    runner.job(&release, "build", Event::Tag, platform, 0);
-    let verified = runner.job(&release, "verify", Event::Tag, platform, 0);
-    assert_has(&verified, &["serves its schema. Resources: 4"]);
-
-    let key = r#"trap 'gpgconf --kill all' EXIT
-        gpg --batch --passphrase secret --quick-generate-key a@example.com rsa2048
-        gpg --batch --pinentry-mode loopback --passphrase secret --armor --export-secret-keys >~/key
-        gpg --batch --yes --delete-secret-keys "$(gpg --list-keys --with-colons | grep -m 1 ^fpr | cut -d : -f 10)""#;
-    runner.shell(key, 0);
-    runner.settings += "trap 'gpgconf --kill all' EXIT
-        SECRET_GPG_PRIVATE_KEY=$(<~/key) SECRET_GPG_PASSPHRASE=secret SECRET_GPG_FINGERPRINT=a@example.com";
-    let published = runner.job(&release, "publish", Event::Tag, "", 0);
-    assert_has(&published, &["no LICENSE file"]);
-    runner.shell("gpg --no-autostart --verify dist/*/release/*SUMS{.sig,}", 0);
-    assert_has(
-        &runner.machine.read("calls"),
-        &[
-            "--method POST repos/acme/terraform-provider-shop/issues/7/comments",
-            &format!("gh release create {TAG} --verify-tag --generate-notes --prerelease=true"),
-            &format!("_{platform}.zip"),
-            &format!("_{platform}.cdx.json"),
-            "_SHA256SUMS.sig",
-            "_manifest.json",
-        ],
-    );
-}
-
-#[test]
 fn dependabot_updates_only_the_lock_file_and_yields_to_the_vendors_configuration() {
     let repository = Repository::new(MAPPING);
     let file: Json =
@@ -208,4 +162,54 @@ fn the_report_replaces_only_its_own_comment() {
     assert_eq!(post(&others), "POST repos/a/b/issues/7/comments\n");
     let all = [&others[..], &[by(3, bot, &own), by(4, bot, &own)]].concat();
     assert_eq!(post(&all), "PATCH repos/a/b/issues/comments/3\n");
+}
+
+mod builds {
+    use super::*;
+
+    #[test]
+    #[ignore = "needs Terraform, OpenTofu, zip, jq and gpg, and compiles the SDK"]
+    fn a_new_repository_passes_every_job_from_its_first_push_to_a_release() {
+        let platform = match std::env::consts::ARCH {
+            "aarch64" => "linux_arm64",
+            _ => "linux_amd64",
+        };
+        let mut runner = vendor(".", "");
+        let (checks, release) = (runner.workflow("regeneration"), runner.workflow("release"));
+        let jobs = |workflow: &Json| workflow["jobs"].as_object().map(serde_json::Map::len);
+        assert_eq!((jobs(&checks), jobs(&release)), (Some(2), Some(4)));
+
+        runner.job(&checks, "report", Event::Push, "", 0);
+        runner.job(&checks, "report", Event::PullRequest, "", 0);
+        for cli in ["terraform", "tofu"] {
+            let tested = runner.job(&checks, "test", Event::Push, cli, 0);
+            assert_has(&tested, &["shop_order", "test result: ok"]);
+        }
+
+        runner.job(&release, "build", Event::Tag, platform, 0);
+        let verified = runner.job(&release, "verify", Event::Tag, platform, 0);
+        assert_has(&verified, &["serves its schema. Resources: 4"]);
+
+        let key = r#"trap 'gpgconf --kill all' EXIT
+        gpg --batch --passphrase secret --quick-generate-key a@example.com rsa2048
+        gpg --batch --pinentry-mode loopback --passphrase secret --armor --export-secret-keys >~/key
+        gpg --batch --yes --delete-secret-keys "$(gpg --list-keys --with-colons | grep -m 1 ^fpr | cut -d : -f 10)""#;
+        runner.shell(key, 0);
+        runner.settings += "trap 'gpgconf --kill all' EXIT
+        SECRET_GPG_PRIVATE_KEY=$(<~/key) SECRET_GPG_PASSPHRASE=secret SECRET_GPG_FINGERPRINT=a@example.com";
+        let published = runner.job(&release, "publish", Event::Tag, "", 0);
+        assert_has(&published, &["no LICENSE file"]);
+        runner.shell("gpg --no-autostart --verify dist/*/release/*SUMS{.sig,}", 0);
+        assert_has(
+            &runner.machine.read("calls"),
+            &[
+                "--method POST repos/acme/terraform-provider-shop/issues/7/comments",
+                &format!("gh release create {TAG} --verify-tag --generate-notes --prerelease=true"),
+                &format!("_{platform}.zip"),
+                &format!("_{platform}.cdx.json"),
+                "_SHA256SUMS.sig",
+                "_manifest.json",
+            ],
+        );
+    }
 }

@@ -9,9 +9,9 @@
 //! | --- | --- | --- |
 //! | `sweep::whole::relay` | 314243987 | A removal is needlessly sent in a second way |
 
-use crate::convergence::sequences::server::{Behaviour, Omitted};
-use crate::live_hazards::world::{Hazards, Ids, Key};
-use crate::sweep::Kind;
+use crate::random::live_hazards::world::{Hazards, Ids, Key};
+use crate::random::sweep::Kind;
+use crate::runtime::convergence::sequences::server::{Behaviour, Omitted};
 
 /// Declares the entries with their seeds, so that none can lack one.
 macro_rules! entries {

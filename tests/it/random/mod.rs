@@ -1,6 +1,10 @@
-//! The seeds of the random tests. `SEED` sets the first, and each seed gives one case.
+//! The tests that draw whole providers and servers, and the seeds of all random tests.
+//! `SEED` sets the first, and each seed gives one case.
 
 pub mod known_failures;
+mod live_hazards;
+mod round_trip;
+pub(crate) mod sweep;
 
 use proptest::test_runner::{Config, RngSeed, TestRunner};
 use std::sync::atomic::{AtomicU64, Ordering};

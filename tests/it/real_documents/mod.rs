@@ -7,7 +7,7 @@ mod pages;
 mod repairs;
 mod schemas;
 
-use crate::examples::{self, Found};
+use crate::generation::examples::{self, Found};
 use generator::diagnostic::{Code, Severity, Sink, Style, render};
 use generator::evolve::{Lock, diff};
 use generator::files::FileSet;
@@ -132,7 +132,10 @@ fn lower(path: &Path) -> (String, Option<Provider>) {
     let Ok(model) = model else {
         return (format!("{api}\trefused: {}", error_codes(&sink)), None);
     };
-    assert_eq!(crate::operations::lost(&model, operations), [""; 0]);
+    assert_eq!(
+        crate::generation::operations::lost(&model, operations),
+        [""; 0]
+    );
     let (resources, data_sources) = (model.resources.len(), model.data_sources.len());
     (
         format!("{api}\t{resources} resources, {data_sources} data sources"),

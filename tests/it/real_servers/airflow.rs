@@ -150,7 +150,8 @@ const CONNECTION: Object = Object {
 #[ignore = "needs Terraform, Airflow and the corpus"]
 fn pools_variables_and_connections_live_through_all_steps() {
     let document = document("airflow", "openapi.json");
-    let provider = RealProvider::generate("airflow", &document, "airflow.mapping.yaml");
+    let provider =
+        RealProvider::generate("airflow", &document, "real_servers/airflow.mapping.yaml");
     let server = RealServer::start("airflow", &[]);
     let body = r#"{"username":"admin","password":"admin-pw"}"#;
     let (status, answer) = server.call("POST", "/auth/token", &[], body);

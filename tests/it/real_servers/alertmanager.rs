@@ -51,7 +51,11 @@ const SILENCE: Object = Object {
 #[ignore = "needs Terraform, Alertmanager and the corpus"]
 fn silences_live_through_successors_and_soft_deletes() {
     let document = document("alertmanager", "openapi.yaml");
-    let provider = RealProvider::generate("alertmanager", &document, "alertmanager.mapping.yaml");
+    let provider = RealProvider::generate(
+        "alertmanager",
+        &document,
+        "real_servers/alertmanager.mapping.yaml",
+    );
     let server = RealServer::start("alertmanager", &[]);
     let endpoint = format!("{}/api/v2", server.url());
     RealLifecycle {

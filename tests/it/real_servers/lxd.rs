@@ -26,7 +26,7 @@ const NAMED: Object = Object {
 #[ignore = "needs Terraform, LXD and the corpus"]
 fn everything_on_a_fresh_lxd_lives_through_all_steps() {
     let document = document("lxd", "openapi.yaml");
-    let provider = RealProvider::generate("lxd", &document, "lxd.mapping.yaml");
+    let provider = RealProvider::generate("lxd", &document, "real_servers/lxd.mapping.yaml");
     let server = RealServer::start("lxd", &[]);
     instances::make_originals(&server);
     let pem = |name| std::fs::read_to_string(server.setting(name)).expect("a PEM file");

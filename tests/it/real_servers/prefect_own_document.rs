@@ -15,7 +15,7 @@ use tests::validating_proxy::ValidatingProxy;
 #[ignore = "needs Terraform, Prefect and the corpus"]
 fn everything_on_a_fresh_prefect_lives_through_all_steps() {
     let document = document("prefect", "openapi.json");
-    let provider = RealProvider::generate("pf", &document, "prefect.mapping.yaml");
+    let provider = RealProvider::generate("pf", &document, "real_servers/prefect.mapping.yaml");
     let server = RealServer::start("prefect", &[]);
     let proxy = ValidatingProxy::start(&server, "/api", &document);
     RealLifecycle {

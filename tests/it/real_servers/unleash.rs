@@ -392,7 +392,8 @@ const INVITE_LINK: Object = Object {
 #[ignore = "needs Terraform, Unleash and the corpus"]
 fn everything_on_a_fresh_unleash_lives_through_all_steps() {
     let document = document("unleash", "openapi.json");
-    let provider = RealProvider::generate("unleash", &document, "unleash.mapping.yaml");
+    let provider =
+        RealProvider::generate("unleash", &document, "real_servers/unleash.mapping.yaml");
     let server = RealServer::start("unleash", &[]);
     let endpoint = server.url();
     let life = RealLifecycle {

@@ -43,7 +43,7 @@ pub fn measure(root: &Path) -> Result<()> {
 }
 
 fn compare(root: &Path, case: &Case) -> Result<()> {
-    let suite = std::fs::read(root.join(format!("tests/it/takeover/{}.yaml", case.name)))?;
+    let suite = std::fs::read(root.join(format!("tests/it/upgrades/takeover/{}.yaml", case.name)))?;
     let suite: Json = serde_yaml::from_slice(&suite)?;
     let text = |key: &str| {
         suite[key]

@@ -41,63 +41,6 @@ fn committed_code_is_fresh() {
     }
 }
 
-/// The facts about the protocol are kept outside the project.
-#[test]
-#[ignore = "needs the corpus"]
-fn proto_files_have_the_whole_protocol() {
-    let corpus = std::env::var_os("CORPUS").expect("CORPUS; see tests/corpus/README.md");
-    let table = Path::new(&corpus).join("reference/protocol/tfplugin6.tsv");
-    let table = fs::read_to_string(table).expect("the protocol table");
-    let descriptors = protox::compile(["tfplugin6.proto"], [wire_crate().join("proto")]).unwrap();
-    let mut found = BTreeSet::new();
-    for file in descriptors
-        .file
-        .iter()
-        .filter(|file| file.package() == "tfplugin6")
-    {
-        for service in &file.service {
-            for call in &service.method {
-                let streams = match (call.client_streaming(), call.server_streaming()) {
-                    (false, false) => "unary",
-                    (true, false) => "client-stream",
-                    (false, true) => "server-stream",
-                    (true, true) => "bidi",
-                };
-                let types = format!(
-                    "{} -> {}",
-                    &call.input_type()[1..],
-                    &call.output_type()[1..]
-                );
-                found.insert(format!(
-                    "rpc tfplugin6.{} {} {types} {streams}",
-                    service.name(),
-                    call.name()
-                ));
-            }
-        }
-        file.enum_type
-            .iter()
-            .for_each(|item| enumeration("tfplugin6", item, &mut found));
-        file.message_type
-            .iter()
-            .for_each(|item| message("tfplugin6", item, &mut found));
-    }
-    let expected: BTreeSet<_> = table.lines().filter_map(expectation).collect();
-    let missing: Vec<_> = expected.difference(&found).collect();
-    let surplus: Vec<_> = found.difference(&expected).collect();
-    assert!(
-        missing.is_empty() && surplus.is_empty(),
-        "missing: {missing:#?}\nsurplus: {surplus:#?}"
-    );
-    assert_eq!(
-        expected
-            .iter()
-            .filter(|line| line.starts_with("rpc "))
-            .count(),
-        36
-    );
-}
-
 /// A row of the table in the words of `found`.
 fn expectation(row: &str) -> Option<String> {
     let columns: Vec<_> = row.split('\t').collect();
@@ -187,5 +130,67 @@ fn label_of(item: &DescriptorProto, field: &FieldDescriptorProto) -> String {
             item.oneof_decl[usize::try_from(index).unwrap()].name()
         ),
         None => "singular".into(),
+    }
+}
+
+mod corpus {
+    use super::*;
+
+    /// The facts about the protocol are kept outside the project.
+    #[test]
+    #[ignore = "needs the corpus"]
+    fn proto_files_have_the_whole_protocol() {
+        let corpus = std::env::var_os("CORPUS").expect("CORPUS; see tests/corpus/README.md");
+        let table = Path::new(&corpus).join("reference/protocol/tfplugin6.tsv");
+        let table = fs::read_to_string(table).expect("the protocol table");
+        let descriptors =
+            protox::compile(["tfplugin6.proto"], [wire_crate().join("proto")]).unwrap();
+        let mut found = BTreeSet::new();
+        for file in descriptors
+            .file
+            .iter()
+            .filter(|file| file.package() == "tfplugin6")
+        {
+            for service in &file.service {
+                for call in &service.method {
+                    let streams = match (call.client_streaming(), call.server_streaming()) {
+                        (false, false) => "unary",
+                        (true, false) => "client-stream",
+                        (false, true) => "server-stream",
+                        (true, true) => "bidi",
+                    };
+                    let types = format!(
+                        "{} -> {}",
+                        &call.input_type()[1..],
+                        &call.output_type()[1..]
+                    );
+                    found.insert(format!(
+                        "rpc tfplugin6.{} {} {types} {streams}",
+                        service.name(),
+                        call.name()
+                    ));
+                }
+            }
+            file.enum_type
+                .iter()
+                .for_each(|item| enumeration("tfplugin6", item, &mut found));
+            file.message_type
+                .iter()
+                .for_each(|item| message("tfplugin6", item, &mut found));
+        }
+        let expected: BTreeSet<_> = table.lines().filter_map(expectation).collect();
+        let missing: Vec<_> = expected.difference(&found).collect();
+        let surplus: Vec<_> = found.difference(&expected).collect();
+        assert!(
+            missing.is_empty() && surplus.is_empty(),
+            "missing: {missing:#?}\nsurplus: {surplus:#?}"
+        );
+        assert_eq!(
+            expected
+                .iter()
+                .filter(|line| line.starts_with("rpc "))
+                .count(),
+            36
+        );
     }
 }

@@ -3,13 +3,17 @@
 mod candidates;
 mod cases;
 mod first_documents;
-mod growth;
 mod guesses;
 mod harm;
 mod layers;
-mod local_lines;
 mod rules;
 mod surface;
 mod syntax;
+
+#[path = ""]
+mod slow {
+    pub mod growth;
+    mod local_lines;
+}
 
 use gen_model::model;

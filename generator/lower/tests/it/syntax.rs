@@ -1,6 +1,6 @@
 //! A line of an earlier `version` keeps its written meaning, and the version changes nothing else.
 
-use crate::growth::model;
+use crate::slow::growth::model;
 use crate::model::{Argument, Provider};
 use serde_json::{Value, json};
 

@@ -132,26 +132,30 @@ fn prefect() {
     );
 }
 
-#[test]
-#[ignore = "needs the corpus"]
-fn prefect_in_its_own_words() {
-    let path = crate::corpus::document("prefect/schema.json");
-    let text = std::fs::read_to_string(path).expect("a document");
-    let provider = model(&text);
-    for name in [
-        "variable",
-        "work_pool",
-        "work_pool_queue",
-        "v2_concurrency_limit",
-        "flow",
-        "deployment",
-    ] {
-        let name = format!("prefect_{name}");
-        assert!(provider.resources.contains_key(&name), "{name}");
+mod corpus {
+    use super::*;
+
+    #[test]
+    #[ignore = "needs the corpus"]
+    fn prefect_in_its_own_words() {
+        let path = crate::corpus::document("prefect/schema.json");
+        let text = std::fs::read_to_string(path).expect("a document");
+        let provider = model(&text);
+        for name in [
+            "variable",
+            "work_pool",
+            "work_pool_queue",
+            "v2_concurrency_limit",
+            "flow",
+            "deployment",
+        ] {
+            let name = format!("prefect_{name}");
+            assert!(provider.resources.contains_key(&name), "{name}");
+        }
+        let queue = &provider.resources["prefect_work_pool_queue"];
+        assert_eq!(queue.import, ["work_pool_name", "name"]);
+        let pool = &provider.resources["prefect_work_pool"];
+        assert!(pool.attributes["name"].replaces && pool.attributes["type"].replaces);
+        assert_eq!(pool.attributes["status"].presence, Presence::Computed);
     }
-    let queue = &provider.resources["prefect_work_pool_queue"];
-    assert_eq!(queue.import, ["work_pool_name", "name"]);
-    let pool = &provider.resources["prefect_work_pool"];
-    assert!(pool.attributes["name"].replaces && pool.attributes["type"].replaces);
-    assert_eq!(pool.attributes["status"].presence, Presence::Computed);
 }

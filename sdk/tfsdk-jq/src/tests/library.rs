@@ -172,12 +172,6 @@ fn linear_work_fits_the_budget() {
     assert_linear_work_fits(125_000);
 }
 
-#[test]
-#[ignore = "slow"]
-fn linear_work_on_five_megabytes_fits_the_budget() {
-    assert_linear_work_fits(5_000_000);
-}
-
 proptest! {
     #![proptest_config(ProptestConfig {
         cases: 128,
@@ -203,5 +197,15 @@ proptest! {
     fn a_class_has_exactly_its_characters(members in r"[\[&~:.#$ äa]{1,5}", text in r"[\[&~:.#$ äa-]") {
         let source = format!("test({})", json::quoted(&format!("[{members}z]")));
         prop_assert_eq!(run(&source, &json::quoted(&text)), Ok(members.contains(&text).to_string()));
+    }
+}
+
+mod exhaustive {
+    use super::*;
+
+    #[test]
+    #[ignore = "slow"]
+    fn linear_work_on_five_megabytes_fits_the_budget() {
+        assert_linear_work_fits(5_000_000);
     }
 }

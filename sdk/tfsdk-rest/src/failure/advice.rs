@@ -4,7 +4,7 @@
 //!
 //! A suggestion must be safe in the worst case that fits its observation: it hides no real difference, and destroys or
 //! takes over no object. Only a refused variant and a new id, which leave no other way, get lines that make plans show a
-//! replacement. `tests/it/advice/runtime` has a test of each, and one of a lookalike that gets none.
+//! replacement. `tests/it/runtime/advice/runtime` has a test of each, and one of a lookalike that gets none.
 //! A line that allows a guess is safe only for some servers, so its sentence states that condition.
 
 use super::FOR_MAINTAINER;

@@ -48,25 +48,29 @@ fn large(count: usize) -> Project {
     Project::new(&json!({"openapi": "3.0.3", "info": info, "paths": paths}).to_string())
 }
 
-#[test]
-#[ignore = "needs Chromium and Node.js"]
-fn the_page_works_in_a_browser() {
-    let project = planted(MARINA);
-    project.text("report");
-    project.write("hostile.html", &page(&hostile()));
-    project.write("large.html", &page(&large(500)));
-    for (name, text) in FILES {
-        project.write(name, text);
-    }
-    for (program, arguments) in [
-        ("npm", &["ci", "--no-audit", "--prefer-offline"][..]),
-        ("node", &["--test", "report.test.mjs"][..]),
-    ] {
-        let mut command = Command::new(program);
-        command.args(arguments).current_dir(project.0.path());
-        let output = command.output().expect(program);
-        let printed = [output.stdout, output.stderr].concat();
-        let printed = String::from_utf8_lossy(&printed);
-        assert!(output.status.success(), "{printed}");
+mod platforms {
+    use super::*;
+
+    #[test]
+    #[ignore = "needs Chromium and Node.js"]
+    fn the_page_works_in_a_browser() {
+        let project = planted(MARINA);
+        project.text("report");
+        project.write("hostile.html", &page(&hostile()));
+        project.write("large.html", &page(&large(500)));
+        for (name, text) in FILES {
+            project.write(name, text);
+        }
+        for (program, arguments) in [
+            ("npm", &["ci", "--no-audit", "--prefer-offline"][..]),
+            ("node", &["--test", "report.test.mjs"][..]),
+        ] {
+            let mut command = Command::new(program);
+            command.args(arguments).current_dir(project.0.path());
+            let output = command.output().expect(program);
+            let printed = [output.stdout, output.stderr].concat();
+            let printed = String::from_utf8_lossy(&printed);
+            assert!(output.status.success(), "{printed}");
+        }
     }
 }

@@ -48,33 +48,6 @@ fn apply(project: &Project, edit: &Json) {
 }
 
 #[test]
-#[ignore = "slow"]
-fn only_the_edits_that_matter_fail_and_each_is_shown() {
-    let project = accepted();
-    let edits: Vec<Json> = from_yaml(include_str!("yard/edits.yaml")).expect("YAML");
-    let mut wrong = String::new();
-    for edit in &edits {
-        apply(&project, edit);
-        let output = project
-            .command("review --check")
-            .output()
-            .expect("gen runs");
-        let text = String::from_utf8_lossy(&output.stdout);
-        let is_right = match edit["shows"].as_str() {
-            Some(shown) => output.status.code() == Some(1) && text.contains(shown),
-            None => output.status.success(),
-        };
-        if !is_right || text.contains("+ …\n") || text.contains("- …\n") {
-            wrong += &format!(
-                "{edit}\n{text}{}\n",
-                String::from_utf8_lossy(&output.stderr)
-            );
-        }
-    }
-    assert!(wrong.is_empty(), "{wrong}");
-}
-
-#[test]
 fn the_deprecation_of_a_resource_is_an_effect() {
     let project = accepted();
     apply(&project, &json!({"tray": {"deprecated": "Use pots."}}));
@@ -270,5 +243,36 @@ fn the_order_of_a_table_counts_only_if_a_value_matches_two_rows() {
         write_table(after);
         let has_changed = check(&project, code).contains("changed since the review");
         assert_eq!(has_changed, code == 1, "{side}: {after}");
+    }
+}
+
+mod exhaustive {
+    use super::*;
+
+    #[test]
+    #[ignore = "slow"]
+    fn only_the_edits_that_matter_fail_and_each_is_shown() {
+        let project = accepted();
+        let edits: Vec<Json> = from_yaml(include_str!("yard/edits.yaml")).expect("YAML");
+        let mut wrong = String::new();
+        for edit in &edits {
+            apply(&project, edit);
+            let output = project
+                .command("review --check")
+                .output()
+                .expect("gen runs");
+            let text = String::from_utf8_lossy(&output.stdout);
+            let is_right = match edit["shows"].as_str() {
+                Some(shown) => output.status.code() == Some(1) && text.contains(shown),
+                None => output.status.success(),
+            };
+            if !is_right || text.contains("+ …\n") || text.contains("- …\n") {
+                wrong += &format!(
+                    "{edit}\n{text}{}\n",
+                    String::from_utf8_lossy(&output.stderr)
+                );
+            }
+        }
+        assert!(wrong.is_empty(), "{wrong}");
     }
 }

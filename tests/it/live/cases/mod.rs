@@ -4,7 +4,7 @@ mod safety;
 mod verdicts;
 
 use super::shop::{Call, Response, Shop};
-use crate::convergence::attach_in;
+use crate::runtime::convergence::attach_in;
 use serde_json::Value as Json;
 use tfsdk_testing::Core;
 

@@ -70,7 +70,7 @@ impl Server {
         let (name, mut install) = (self.name, Command::new("bash"));
         let mirror = output(
             install
-                .arg(root.join("tests/it/takeover/install.sh"))
+                .arg(root.join("tests/it/upgrades/takeover/install.sh"))
                 .arg(cache(root))
                 .args([name, version]),
         )?;

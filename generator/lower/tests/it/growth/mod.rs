@@ -246,8 +246,12 @@ fn a_data_source_keeps_its_arguments_and_takes_a_new_scope() {
     assert!(bed.read.headers.contains_key("X-Tenant"));
 }
 
-#[test]
-#[ignore = "slow"]
-fn every_case_grows_without_a_break() {
-    assert_eq!(assert_kept(1, 600), BTreeSet::from(LIMITS));
+mod exhaustive {
+    use super::*;
+
+    #[test]
+    #[ignore = "slow"]
+    fn every_case_grows_without_a_break() {
+        assert_eq!(assert_kept(1, 600), BTreeSet::from(LIMITS));
+    }
 }

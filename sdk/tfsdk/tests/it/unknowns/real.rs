@@ -22,17 +22,6 @@ struct Outcome {
     state: String,
 }
 
-#[tokio::test]
-#[ignore = "needs Terraform, terraform-1.11 and OpenTofu"]
-async fn the_simulated_core_agrees_with_terraform_and_opentofu() {
-    let draws: Vec<_> = seeds(60).map(Draw::new).collect();
-    let mut differences = Vec::new();
-    for binary in ["terraform", "terraform-1.11", "tofu"] {
-        differences.extend(compare(binary, &draws).await);
-    }
-    assert!(differences.is_empty(), "{}", differences.join("\n\n"));
-}
-
 /// What a binary has made of the second configurations.
 struct Run {
     plan: Json,
@@ -197,5 +186,20 @@ fn as_json(value: &Value) -> Json {
         }
         Value::Null => Json::Null,
         Value::Bool(_) | Value::Dynamic(_) => panic!("no draw has {value:?}"),
+    }
+}
+
+mod platforms {
+    use super::*;
+
+    #[tokio::test]
+    #[ignore = "needs Terraform, terraform-1.11 and OpenTofu"]
+    async fn the_simulated_core_agrees_with_terraform_and_opentofu() {
+        let draws: Vec<_> = seeds(60).map(Draw::new).collect();
+        let mut differences = Vec::new();
+        for binary in ["terraform", "terraform-1.11", "tofu"] {
+            differences.extend(compare(binary, &draws).await);
+        }
+        assert!(differences.is_empty(), "{}", differences.join("\n\n"));
     }
 }
