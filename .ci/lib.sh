@@ -13,6 +13,8 @@ export PROPTEST_RNG_SEED=0
 export RUST_TEST_THREADS=${RUST_TEST_THREADS:-$(($(nproc) * 3))}
 # Terraform runs thousands of times, for a moment each. This spares it most of its garbage collections.
 export GOGC=400
+# A new file in the checkout would void the results.
+export PYTHONDONTWRITEBYTECODE=1
 # Gitea runs as another user, who may not be able to enter the checkout.
 export TEST_SERVERS_CACHE=${TEST_SERVERS_CACHE:-${TMPDIR:-/tmp}/provider-gen-servers}
 export "CARGO_TARGET_$(rustc --print host-tuple | tr 'a-z-' 'A-Z_')_RUNNER=$PWD/.ci/timed"

@@ -1,67 +1,66 @@
 # shellcheck shell=bash
-# Runs parts, and stores each one's result and log under the digest of its inputs.
-# shellcheck source=.ci/digest.sh
-. .ci/digest.sh
+# Runs parts, and stores each one's result with the Git tree that it has tested.
 
-# .ci/parts.sh names them.
-waiting_parts=()
-results=$PWD/target/ci/results
-# The exit code of a part that could not start.
-unprepared=3
-
-# result_of PART DIGEST prints `passed`, `failed`, `outdated` or `pending`, and the details.
-result_of() {
-  if [[ -f $results/$1/$2.result ]]; then
-    cat "$results/$1/$2.result"
-  elif compgen -G "$results/$1/*.result" >/dev/null; then
-    echo "outdated (it ran on other inputs)"
-  else
-    echo pending
-  fi
-}
+results=$PWD/target/ci
+# The option --step of .ci/full.
+only_step=
 
 # In a part: a step whose failure fails the part, and lets its other steps run.
-check() { step "$@" || has_failed=true; }
-
-# In a part: ends it unless each of these prerequisites can be provided.
-needs() {
-  local prerequisite
-  for prerequisite in "$@"; do "provide_$prerequisite" || exit "$unprepared"; done
+check() {
+  [[ $1 == *"$only_step"* ]] || return 0
+  touch "${scratch:?}/has-checked"
+  step "$@" || has_failed=true
 }
 
-steps_of() (
-  has_failed=false
-  "part_$1" && ! $has_failed
-)
-
-# store_result PART VERDICT SNAPSHOT stores it for each digest that is still that of the snapshot from before the run.
-store_result() {
-  local now scope before file
-  now=$(snapshot_of_tree) || return
-  for scope in change release; do
-    before=$(digest "$3" "$1" "$scope") || return
-    if [[ $(digest "$now" "$1" "$scope") != "$before" ]]; then
-      [[ $scope == release ]] || echo "The inputs of the part $1 changed while it ran, so its result is not stored. Run it again." >&2
-      return 0
-    fi
-    file=$results/$1/$before
-    cp "$results/$1/last.log" "$file.log"
-    echo "$2 (${file#"$PWD"/}.log)" >"$file.result"
+# In a part: provides prerequisites, for `if needs …; then` or `needs … || return`. A missing one fails the part.
+needs() {
+  local prerequisite
+  for prerequisite in "$@"; do
+    "provide_$prerequisite" && continue
+    echo "FAILED: the steps that need $prerequisite have not run" | tee -a "${scratch:?}/times"
+    has_failed=true
+    return 1
   done
 }
 
+# checks COMMAND... runs a function that calls `check` and `needs`, and fails if any of those has.
+checks() (
+  has_failed=false
+  "$@" || has_failed=true
+  ! $has_failed
+)
+
+steps_of() { checks "part_$1"; }
+
+# Prints the id of a tree with the present files, committed or not.
+working_tree() {
+  local index
+  index=$(mktemp -u "${scratch:?}/index.XXXXXX")
+  cp -p "$(git rev-parse --git-path index)" "$index" && GIT_INDEX_FILE=$index git add --all && GIT_INDEX_FILE=$index git write-tree
+}
+
+# result_of PART TREE prints `passed`, `failed`, `outdated` or `pending`, and the details.
+result_of() {
+  local tree result
+  [[ -f $results/$1.result ]] || { echo pending && return; }
+  read -r tree result <"$results/$1.result"
+  if [[ $tree == "$2" ]]; then echo "$result"; else echo "outdated: $result"; fi
+}
+
 run_part() {
-  local part=$1 start=$SECONDS status=0 verdict=passed before
-  before=$(snapshot_of_tree) || return
-  mkdir -p "$results/$part"
-  steps_of "$part" 2>&1 | tee "$results/$part/last.log" || status=$?
-  if ((status == unprepared)); then
-    echo "The part $part lacks a prerequisite, and has not run." >&2
-    return 1
-  fi
-  ((status == 0)) || verdict=failed
+  local part=$1 start=$SECONDS verdict=passed tree commit
+  tree=$(working_tree) || return
+  commit=$(git describe --always --dirty --exclude='*') || return
+  mkdir -p "$results"
+  rm -f "$results/$part.result"
+  steps_of "$part" 2>&1 | tee "$results/$part.log" || verdict=failed
   echo "== the part $part has $verdict in $((SECONDS - start)) s"
-  store_result "$part" "$verdict in $((SECONDS - start)) s" "$before" && [[ $verdict == passed ]]
+  if [[ $(working_tree) != "$tree" ]]; then
+    echo "Files changed while the part $part ran, so its result holds for neither version." >&2
+    tree=none
+  fi
+  echo "$tree $verdict in $((SECONDS - start)) s on $commit (target/ci/$part.log)" >"$results/$part.result"
+  [[ $verdict == passed ]]
 }
 
 # in_turn RUNNER PART...
@@ -83,15 +82,20 @@ beside() {
   return "$status"
 }
 
-# run_parts RUNNER PART... runs those that wait beside those that keep the processors busy.
+# run_parts PART... runs `servers`, which mostly waits, beside the others. `run` keeps the processors busy alone.
 run_parts() {
-  local part waiting=() busy=()
-  for part in "${@:2}"; do
-    if [[ " ${waiting_parts[*]} " == *" $part "* ]]; then waiting+=("$part"); else busy+=("$part"); fi
+  local part status=0 waiting=() busy=()
+  for part in "$@"; do
+    case $part in
+    run) run_part run || status=1 ;;
+    servers) waiting+=("$part") ;;
+    *) busy+=("$part") ;;
+    esac
   done
-  if ((${#busy[@]} == 0)); then
-    in_turn "$1" "${waiting[@]}"
+  if ((${#waiting[@]} > 0 && ${#busy[@]} > 0)); then
+    beside "run_part servers" in_turn run_part "${busy[@]}" || status=1
   else
-    beside "in_turn $1 ${waiting[*]}" in_turn "$1" "${busy[@]}"
+    in_turn run_part "${waiting[@]}" "${busy[@]}" || status=1
   fi
+  return "$status"
 }

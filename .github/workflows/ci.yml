@@ -1,4 +1,4 @@
-# The checks that need only Rust. `.ci/run` adds the suites on real Terraform and real servers.
+# Runs .ci/run. It needs root on Debian 12, which the container provides.
 name: CI
 
 on:
@@ -16,29 +16,27 @@ concurrency:
   cancel-in-progress: ${{ github.event_name == 'pull_request' }}
 
 jobs:
-  lint:
+  run:
     runs-on: ubuntu-latest
-    timeout-minutes: 30
+    timeout-minutes: 90
+    container:
+      image: rust:bookworm
+      # The tests wait for killed processes, which an init process must reap.
+      options: --init
     steps:
       - uses: actions/checkout@v7
         with:
           persist-credentials: false
-      - name: Install the toolchain of rust-toolchain.toml
-        run: rustup toolchain install
-      - run: cargo fmt --all --check
-      - run: cargo clippy --locked --workspace --all-targets --all-features -- -D warnings
-
-  test:
-    runs-on: ubuntu-latest
-    timeout-minutes: 60
-    env:
-      # Many tests wait for a retry or a poll.
-      RUST_TEST_THREADS: 12
-    steps:
-      - uses: actions/checkout@v7
+      - uses: actions/setup-node@v7
         with:
-          persist-credentials: false
+          node-version: 26
+      - name: Install micromamba, with which .ci/install provides the other programs
+        shell: bash
+        run: curl --fail --silent --show-error --location https://micro.mamba.pm/api/micromamba/linux-64/latest | tar -xj -C /usr/local bin/micromamba
+      - run: apt-get update && apt-get install --yes --no-install-recommends python3-venv
       - name: Install the toolchain of rust-toolchain.toml
         run: rustup toolchain install
+      # The checkout belongs to the runner's user.
+      - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
       - run: cargo fetch --locked
-      - run: cargo test --workspace
+      - run: .ci/run

@@ -12,6 +12,7 @@ mod manual;
 mod maps;
 mod reasons;
 mod runtime;
+mod short_mappings;
 mod skips;
 mod traces;
 

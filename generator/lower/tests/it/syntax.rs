@@ -1,7 +1,7 @@
 //! A line of an earlier `version` keeps its written meaning, and the version changes nothing else.
 
-use crate::slow::growth::model;
 use crate::model::{Argument, Provider};
+use crate::slow::growth::model;
 use serde_json::{Value, json};
 
 fn document() -> String {

@@ -43,9 +43,10 @@ fn live_tests(
         std::fs::copy(original, folder.path().join(file)).expect(file);
     }
     std::fs::write(folder.path().join(OVERRIDES), overrides).expect("written");
+    let (_, module) = module_path!().split_once("::").expect("a crate's name");
     let output = Command::new(std::env::current_exe().expect("this program"))
         .args(["--exact", "--include-ignored", "--nocapture"])
-        .arg(format!("slow::commands::acceptance::real::{test}"))
+        .arg(format!("{module}::{test}"))
         .env_remove("TF_ACC")
         .env_remove("POWERDNS_ENDPOINT")
         .env(FOLDER, folder.path())

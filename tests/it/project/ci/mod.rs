@@ -1,10 +1,8 @@
 //! The scripts in `.ci`, in a small repository whose parts and Cargo the test writes.
 
-mod ignored;
-mod inputs;
-mod quick;
 mod results;
 mod seeds;
+mod tiers;
 
 use std::path::Path;
 use std::process::Command;

@@ -1,64 +1,40 @@
-//! `.ci/full` stores each part's result for the inputs that it tested, and runs what remains.
+//! `.ci/full` stores each part's result for the files that it tested, and runs what remains.
 
 use super::Repository;
 
 const PARTS: &str = r#"
 provide_server() { [[ ! -e target/no-server ]]; }
 part_code() { check first test ! -e target/broken; check second echo "ran code"; }
-part_manual() { needs server; echo "ran manual"; }
+part_manual() { if needs server; then check online echo "ran online"; fi; check offline echo "ran offline"; }
 "#;
-
-const INPUTS: &str = "
-@runtime sdk
-@prose :(glob)*.md docs
-code @runtime
-manual docs/guide.md
-";
 
 fn repository() -> Repository {
     let repository = Repository::new();
     repository.write(".ci/parts.sh", PARTS);
-    repository.write(".ci/inputs", INPUTS);
-    for name in [
-        "lib.rs",
-        "README.md",
-        "docs/guide.md",
-        "generated/acme/README.md",
-    ] {
-        repository.write(name, "first");
-    }
+    repository.write("lib.rs", "first");
     repository
 }
 
-/// The parts that `.ci/full` runs to their end.
+/// The steps that `.ci/full` runs with these arguments.
 #[track_caller]
-fn parts_run(repository: &Repository, exit_code: i32) -> String {
-    parts_run_with(repository, "", exit_code)
-}
-
-#[track_caller]
-fn parts_run_with(repository: &Repository, options: &str, exit_code: i32) -> String {
-    let printed = repository.run(&format!(".ci/full {options}"), exit_code);
-    Vec::from_iter(printed.lines().filter_map(|line| line.strip_prefix("ran "))).join(" ")
+fn steps_run(repository: &Repository, arguments: &str, exit_code: i32) -> String {
+    let printed = repository.run(&format!(".ci/full {arguments}"), exit_code);
+    let steps = printed.lines().filter_map(|line| line.strip_prefix("ran "));
+    steps.collect::<Vec<_>>().join(" ")
 }
 
 #[test]
 #[ignore = "needs git"]
-fn an_edit_voids_only_the_results_that_can_depend_on_it() {
+fn a_result_holds_until_a_file_changes() {
     let repository = repository();
-    assert_eq!(parts_run(&repository, 0), "code manual");
-    for (name, content, expected) in [
-        ("README.md", "second", ""),
-        ("docs/new.md", "first", ""),
-        ("docs/guide.md", "second", "manual"),
-        ("sdk/lib.rs", "first", "code"),
-        ("lib.rs", "second", "code manual"),
-        ("lib.rs", "first", ""),
-        ("generated/acme/README.md", "second", "code manual"),
-        ("new.rs", "first", "code manual"),
-    ] {
-        repository.write(name, content);
-        assert_eq!(parts_run(&repository, 0), expected, "{name}");
+    assert_eq!(steps_run(&repository, "", 0), "code online offline");
+    repository.commit();
+    assert_eq!(steps_run(&repository, "", 0), "");
+    for name in ["lib.rs", "new.rs"] {
+        repository.write(name, "second");
+        let status = repository.run(".ci/full --status", 1);
+        assert!(status.contains("outdated: passed in "), "{status}");
+        assert_eq!(steps_run(&repository, "", 0), "code online offline");
     }
     repository.run(".ci/full --status", 0);
 }
@@ -68,14 +44,14 @@ fn an_edit_voids_only_the_results_that_can_depend_on_it() {
 fn a_failed_part_remains_and_stops_no_other() {
     let repository = repository();
     repository.write("target/broken", "");
-    assert_eq!(parts_run(&repository, 1), "code manual");
+    assert_eq!(steps_run(&repository, "", 1), "code online offline");
     let status = repository.run(".ci/full --status", 1);
     assert!(
         status.ends_with("1 of 2 parts remain: .ci/full code\n"),
         "{status}"
     );
     repository.run("rm target/broken", 0);
-    assert_eq!(parts_run(&repository, 0), "code");
+    assert_eq!(steps_run(&repository, "", 0), "code");
 }
 
 #[test]
@@ -83,45 +59,32 @@ fn a_failed_part_remains_and_stops_no_other() {
 fn a_missing_prerequisite_fails_only_its_part() {
     let repository = repository();
     repository.write("target/no-server", "");
-    assert_eq!(parts_run(&repository, 1), "code");
-    repository.run(".ci/full code", 0);
+    assert_eq!(steps_run(&repository, "", 1), "code offline");
+    assert_eq!(steps_run(&repository, "code", 0), "code");
     repository.run(".ci/full manual", 1);
     repository.run(".ci/full manuel", 2);
-    assert!(repository.run(".ci/full --status", 1).contains("pending"));
 }
 
 #[test]
 #[ignore = "needs git"]
-fn no_result_is_stored_for_code_that_changed_during_the_run() {
+fn a_single_step_gives_its_part_no_result() {
     let repository = repository();
-    let parts = "part_code() { echo second >lib.rs; }\n";
-    repository.write(".ci/parts.sh", parts);
+    repository.write("target/broken", "");
+    assert_eq!(steps_run(&repository, "--step second code", 0), "code");
+    assert_eq!(steps_run(&repository, "--step first code", 1), "");
+    assert_eq!(steps_run(&repository, "--step third code", 2), "");
+    let status = repository.run(".ci/full --status", 1);
+    assert_eq!(status.matches("pending").count(), 2, "{status}");
+}
+
+#[test]
+#[ignore = "needs git"]
+fn no_result_holds_for_code_that_changed_during_the_run() {
+    let repository = repository();
+    repository.write(".ci/parts.sh", "part_code() { echo second >lib.rs; }\n");
     repository.run(".ci/full", 1);
     repository.write("lib.rs", "first");
-    assert!(repository.run(".ci/full --status", 1).contains("pending"));
-}
-
-#[test]
-#[ignore = "needs git"]
-fn a_commit_spares_the_parts_that_the_edits_since_do_not_reach() {
-    let repository = repository();
-    repository.commit();
-    repository.write("sdk/lib.rs", "first");
-    assert_eq!(parts_run_with(&repository, "--since HEAD", 0), "code");
-    assert_eq!(parts_run(&repository, 0), "manual");
-    repository.run(".ci/full --since nowhere", 2);
-}
-
-#[test]
-#[ignore = "needs git"]
-fn a_release_needs_every_part_on_its_own_code() {
-    let repository = repository();
-    assert_eq!(parts_run(&repository, 0), "code manual");
-    repository.write("sdk/lib.rs", "first");
-    assert_eq!(parts_run(&repository, 0), "code");
-    assert_eq!(parts_run_with(&repository, "--release", 0), "manual");
-    repository.write("README.md", "second");
-    assert_eq!(parts_run_with(&repository, "--release", 0), "");
+    assert!(repository.run(".ci/full --status", 1).contains("outdated"));
 }
 
 #[test]
@@ -129,20 +92,28 @@ fn a_release_needs_every_part_on_its_own_code() {
 fn a_waiting_part_runs_beside_a_busy_one() {
     let repository = repository();
     // Each opens one end of a pipe, which blocks until the other does.
-    let parts = "waiting_parts=(code)
-part_code() { timeout 60 tee target/pipe </dev/null; }
+    let parts = "part_servers() { timeout 60 tee target/pipe </dev/null; }
 part_manual() { timeout 60 cat target/pipe; }
 ";
     repository.write(".ci/parts.sh", parts);
     let printed = repository.run("mkdir -p target && mkfifo target/pipe && .ci/full", 0);
-    assert!(printed.contains("code           passed in "), "{printed}");
+    assert!(printed.contains("servers     passed in "), "{printed}");
 }
 
 #[test]
 #[ignore = "needs git"]
-fn a_part_without_inputs_is_refused() {
+fn a_merge_fails_with_any_step_and_runs_the_others() {
     let repository = repository();
-    repository.write(".ci/inputs", "code sdk\n");
-    let printed = repository.run(".ci/full", 1);
-    assert!(printed.contains("no line for the part manual"), "{printed}");
+    let parts = r#"
+        scripts() { check first test ! -e target/scripts; check second echo "ran scripts"; }
+        tests() { check first test ! -e target/tests; check second echo "ran tests"; }
+        part_run() { beside "checks scripts" tests; }"#;
+    repository.write(".ci/parts.sh", parts);
+    repository.run(".ci/run", 0);
+    for broken in ["target/scripts", "target/tests"] {
+        repository.write(broken, "");
+        let printed = repository.run(".ci/run", 1);
+        assert_eq!(printed.matches("\nran ").count(), 2, "{printed}");
+        repository.run(&format!("rm {broken}"), 0);
+    }
 }

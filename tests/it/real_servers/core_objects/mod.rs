@@ -154,21 +154,3 @@ servers!(
     meilisearch: "needs Terraform, Meilisearch and the corpus",
     vault: "needs Terraform and Vault"
 );
-
-#[test]
-fn the_short_mappings_have_at_most_50_lines_together() {
-    let lines = ["gitea", "kubernetes", "meilisearch", "vault"].map(|name| {
-        let text = std::fs::read_to_string(file(&format!("{name}.mapping.yaml"))).expect(name);
-        let suite: Suite = read(&format!("{name}.yaml"));
-        let authentication = suite
-            .authentication
-            .as_object()
-            .map_or(0, |keys| keys.len() + 1);
-        authentication
-            + text
-                .lines()
-                .filter(|line| !line.trim().starts_with('#'))
-                .count()
-    });
-    assert!(lines.iter().sum::<usize>() <= 50, "{lines:?}");
-}
