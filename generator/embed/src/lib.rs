@@ -8,6 +8,7 @@ mod repository;
 mod sources;
 
 use proc_macro::{Literal, TokenStream};
+use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 
 /// `Option<&str>`: the commit that the calling package is built from.
@@ -35,21 +36,39 @@ pub fn repository(_: TokenStream) -> TokenStream {
     expression(&value, [])
 }
 
-/// `&[(&str, &str)]`: the paths and texts of the files in the calling package's folder `embedded`, without tests.
+/// `&[(&str, &[u8])]`: each file and folder in the calling package's folder `embedded`, by name, as an LZ4 block after
+/// its size. A folder is one text, without tests: `lib.rs\0TEXT\0client/mod.rs\0TEXT\0`.
 #[proc_macro]
 pub fn files(_: TokenStream) -> TokenStream {
     let folder = package().join("embedded");
     let files = sources::read(&folder)
         .unwrap_or_else(|error| panic!("cannot read `{}`: {error}", folder.display()));
-    let pairs: String = files
+    let pairs: String = join_folders(&files)
         .iter()
-        .map(|(path, text)| format!("({path:?}, {}),", Literal::string(text)))
+        .map(|(name, text)| {
+            let block = lz4_flex::block::compress_prepend_size(text.as_bytes());
+            format!("({name:?}, {}),", Literal::byte_string(&block))
+        })
         .collect();
     // A new source file is noticed too, because it changes the file that declares its module.
     expression(
         &format!("&[{pairs}]"),
         files.keys().map(|path| folder.join(path)),
     )
+}
+
+fn join_folders(files: &BTreeMap<String, String>) -> BTreeMap<&str, String> {
+    let mut joined = BTreeMap::<&str, String>::new();
+    for (path, text) in files {
+        match path.split_once('/') {
+            Some((folder, file)) => {
+                assert!(!text.contains('\0'), "`{path}` has a null character");
+                *joined.entry(folder).or_default() += &format!("{file}\0{text}\0");
+            }
+            None => *joined.entry(path).or_default() += text,
+        }
+    }
+    joined
 }
 
 fn package() -> PathBuf {

@@ -74,13 +74,16 @@ impl Index<&str> for AttributeMap {
 
 impl FromIterator<(String, Attribute)> for AttributeMap {
     fn from_iter<I: IntoIterator<Item = (String, Attribute)>>(all: I) -> Self {
-        Self(LiteMap::from_iter(all))
+        let mut map = Self::default();
+        map.extend(all);
+        map
     }
 }
 
 impl Extend<(String, Attribute)> for AttributeMap {
     fn extend<I: IntoIterator<Item = (String, Attribute)>>(&mut self, all: I) {
-        self.0.extend(all);
+        // Through a `Vec`, so that the sort inside is compiled once, and not for each type of iterator.
+        self.0.extend(all.into_iter().collect::<Vec<_>>());
     }
 }
 
