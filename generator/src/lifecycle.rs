@@ -11,6 +11,7 @@ use std::collections::BTreeMap;
 use std::sync::{Mutex, PoisonError, mpsc};
 use std::time::Duration;
 use tfsdk_acceptance::{Cases, Checks, Outcome, Report, Step, Target, Test, Verdict};
+use tfsdk_conventions::collections::IntoMap;
 
 /// The pause between two polls, in milliseconds.
 const POLL: u64 = 10;
@@ -194,7 +195,7 @@ fn in_parallel(
             .iter()
             .inspect(|(name, _)| finished(name))
             .flat_map(|(_, outcomes)| outcomes)
-            .collect();
+            .into_map();
         // Dropping a handle would detach its thread, which can crash in glibc if the thread ends at that moment.
         for worker in workers {
             if let Err(panic) = worker.join() {
@@ -250,5 +251,7 @@ fn with_types(settings: Provider, model: &Provider, names: &[&str]) -> Provider 
 
 fn select<T: Clone>(all: &BTreeMap<String, T>, names: &[&str]) -> BTreeMap<String, T> {
     let wanted = names.iter().filter_map(|name| all.get_key_value(*name));
-    BTreeMap::from_iter(wanted.map(|(name, one)| (name.clone(), one.clone())))
+    wanted
+        .map(|(name, one)| (name.clone(), one.clone()))
+        .into_map::<BTreeMap<_, _>>()
 }

@@ -7,11 +7,12 @@ use crate::model::{Body, Fact, Operation, Provider, Resource};
 use crate::source::Pointer;
 use serde_json::{Map, Value, json};
 use tfsdk_conventions::PropertyPath;
+use tfsdk_conventions::collections::IntoMap;
 
 pub const KEY: &str = "x-mock-steps";
 
 pub fn by_operation(model: &Provider) -> Map<String, Value> {
-    model.resources.values().flat_map(of_resource).collect()
+    model.resources.values().flat_map(of_resource).into_map()
 }
 
 /// Each unconventional step has a fact.

@@ -8,6 +8,7 @@ use serde_json::json;
 use std::collections::{BTreeMap, BTreeSet};
 use tfsdk::address::Address;
 use tfsdk_conventions::Template;
+use tfsdk_conventions::collections::IntoMap;
 use tfsdk_conventions::id;
 use tfsdk_testing::{Core, Listed, Objects, Value};
 
@@ -217,7 +218,7 @@ impl Inventory {
                     Some(((*name).to_owned(), one.keys.get(*key)?.clone()))
                 });
                 Scope {
-                    keys: keys.collect(),
+                    keys: keys.into_map(),
                     parent: one.name.clone(),
                 }
             };
@@ -346,7 +347,7 @@ fn singleton(scope: &Scope) -> Listed {
         .iter()
         .map(|(name, value)| (name.clone(), Value::text(value)));
     Listed {
-        identity: Value::Object(keys.collect()),
+        identity: Value::Object(keys.into_map()),
         display_name: String::new(),
         object: None,
     }
@@ -367,7 +368,7 @@ fn identity_keys(resource: &Resource, identity: &Value) -> Keys {
         };
         Some((path.clone(), text))
     };
-    resource.identity().iter().filter_map(value).collect()
+    resource.identity().iter().filter_map(value).into_map()
 }
 
 fn import_id(resource: &Resource, keys: &Keys) -> Option<String> {

@@ -1,6 +1,7 @@
 //! Turns the names of a server's objects into unique Terraform identifiers for `gen import`.
 
 use std::collections::BTreeMap;
+use tfsdk_conventions::collections::IntoMap;
 use unicode_normalization::{UnicodeNormalization as _, char::is_combining_mark};
 
 const LONGEST: usize = 80;
@@ -12,7 +13,7 @@ pub struct Names(BTreeMap<String, usize>);
 impl Names {
     /// Names that differ from those that are `taken`.
     pub fn besides<'a>(taken: impl Iterator<Item = &'a str>) -> Self {
-        Self(taken.map(|name| (name.to_owned(), 1)).collect())
+        Self(taken.map(|name| (name.to_owned(), 1)).into_map())
     }
 
     /// An identifier in snake case that resembles `label` and was not returned before.

@@ -9,6 +9,7 @@ use crate::model::reference::Prefix;
 use crate::model::{PlanRule, Resource};
 use std::collections::BTreeMap;
 use tfsdk::address::Address;
+use tfsdk_conventions::collections::IntoMap;
 use tfsdk_testing::{Core, Failure, Value};
 
 /// The shape of a path and the values of its parameters.
@@ -108,7 +109,7 @@ impl Importer {
             };
             Some((name.to_owned(), expression))
         };
-        paths.filter_map(parent).collect()
+        paths.filter_map(parent).into_map()
     }
 }
 

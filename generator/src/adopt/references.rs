@@ -7,6 +7,7 @@ use crate::model::reference::{TypeNames, key_attribute, type_argument};
 use crate::model::{Attribute, Kind, PlanRule, Presence, Provider, ReferenceEvidence as Evidence};
 use crate::view::hcl::quoted;
 use std::collections::{BTreeMap, BTreeSet};
+use tfsdk_conventions::collections::IntoMap;
 use tfsdk_testing::Value;
 
 /// An assigned id of this length, such as a UUID, is in no other value by chance.
@@ -57,11 +58,10 @@ struct Linker<'a> {
 impl<'a> Linker<'a> {
     fn new(model: &'a Provider, objects: &'a [Imported]) -> Self {
         let numbered = objects.iter().enumerate();
-        let by_address = BTreeMap::from_iter(
-            numbered
-                .clone()
-                .map(|(at, one)| (one.found.address.to_string(), at)),
-        );
+        let by_address: BTreeMap<_, _> = numbered
+            .clone()
+            .map(|(at, one)| (one.found.address.to_string(), at))
+            .into_map();
         let parents = |one: &Imported| {
             one.parents
                 .iter()

@@ -5,6 +5,7 @@ use crate::model::reference::{Ancestor, Parents, Prefix};
 use crate::model::{Fact, Operation, Provider, Resource};
 use std::collections::{BTreeMap, BTreeSet};
 use tfsdk_conventions::Template;
+use tfsdk_conventions::collections::OrderBy;
 
 /// A copy of the model in which a list that only serves to read or find an object also counts as the type's list.
 pub fn with_all_lists(model: &Provider) -> Provider {
@@ -140,7 +141,7 @@ impl<'m> Routes<'m> {
     pub fn parents_first(&self, wanted: &BTreeSet<&'m str>) -> Vec<&'m str> {
         let mut wanted: Vec<_> = wanted.iter().copied().collect();
         // A parent that `--set` names is not among the ancestors, but must come first: its children refer to it.
-        wanted.sort_by_key(|name| scope(&self.model.resources[*name]).len());
+        wanted.order_by_key(|name| scope(&self.model.resources[*name]).len());
         let (mut order, mut seen) = (Vec::new(), BTreeSet::new());
         for name in wanted {
             let upwards = std::iter::successors(Some(name), |name| {

@@ -11,6 +11,7 @@ use crate::view;
 use serde::Serialize;
 use serde_json::Value as Json;
 use std::path::{Path, PathBuf};
+use tfsdk_conventions::collections::OrderBy;
 
 const NO_OLD_CRATE: &str =
     "its earlier code is unknown; pass the released crate as OLD and the present one as NEW";
@@ -83,7 +84,7 @@ pub fn compare(
             }
             Err(reason) => not_compared.extend(with_reason(&common, &reason)),
         }
-        changes.sort_by(|one, other| (!one.breaking, one).cmp(&(!other.breaking, other)));
+        changes.order_by(|one, other| (!one.breaking, one).cmp(&(!other.breaking, other)));
     }
     not_compared.extend(with_reason(
         &functions,

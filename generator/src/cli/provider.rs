@@ -22,6 +22,7 @@ use crate::source::Sources;
 use crate::view::Sdk;
 use gen_review::findings::Entry;
 use std::path::{Path, PathBuf};
+use tfsdk_conventions::collections::IntoMap;
 
 pub fn run(arguments: &ProviderArguments, origin: sdk::Origin<'_>) -> u8 {
     let (mut lock, mut changelog) = (CrateLock::choose(arguments), Changelog::default());
@@ -461,7 +462,7 @@ fn print(files: &FileSet, format: Format) {
             let files: serde_json::Map<_, _> = files
                 .iter()
                 .map(|(path, text)| (path.to_owned(), text.into()))
-                .collect();
+                .into_map();
             report::out(&format!("{}\n", serde_json::json!({ "files": files })));
         }
     }

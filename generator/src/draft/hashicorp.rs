@@ -5,6 +5,7 @@ use super::node::Node;
 use crate::report::Analysis;
 use crate::source::Tree;
 use crate::{infer, naming};
+use tfsdk_conventions::collections::OrderBy;
 
 pub fn provider(root: &mut Node, config: &Tree) {
     let name = config
@@ -182,7 +183,7 @@ fn call(settings: &Tree, step: &str) -> Option<String> {
 fn members<'a>(node: &'a Tree, key: &str) -> Vec<(&'a str, &'a Tree)> {
     let members = node.get(key).into_iter().flat_map(Tree::members);
     let mut members: Vec<_> = members.map(|(name, value)| (&**name, value)).collect();
-    members.sort_by_key(|(name, _)| *name);
+    members.order_by_key(|(name, _)| *name);
     members
 }
 

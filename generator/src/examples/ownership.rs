@@ -5,6 +5,7 @@ use crate::model::Provider;
 use hcl_edit::expr::Expression;
 use hcl_edit::structure::Block;
 use std::collections::{BTreeMap, BTreeSet};
+use tfsdk_conventions::collections::IntoMap;
 
 pub struct Ownership<'a> {
     model: &'a Provider,
@@ -70,7 +71,7 @@ fn sources(blocks: &[Block]) -> BTreeMap<String, String> {
             source.expr().as_str()?.to_lowercase(),
         ))
     });
-    sources.collect()
+    sources.into_map()
 }
 
 /// `acme` for `acme`, `acme.west` and `"acme.west"`.

@@ -22,6 +22,7 @@ use openapi_mock::description::{self, State};
 use serde_json::{Map, Value, json};
 use std::collections::{BTreeMap, BTreeSet};
 use tfsdk_conventions::Template;
+use tfsdk_conventions::collections::IntoMap;
 use tfsdk_conventions::placeholder;
 
 /// The descriptions, by type name.
@@ -53,7 +54,7 @@ impl Descriptions {
             let is_empty = description == description::Resource::default();
             (!is_empty).then(|| (name.clone(), json!(description)))
         });
-        Self(described.collect())
+        Self(described.into_map())
     }
 
     /// Adds them to a bundled document.
@@ -143,7 +144,7 @@ fn mirrors(resource: &Resource) -> BTreeMap<String, String> {
     let searches = resource.operations.read.iter().chain(&resource.find);
     let pairs = searches.flat_map(|search| &search.among);
     let pairs = pairs.map(|(at, address)| (places::pointer(at), places::slot(resource, address)));
-    pairs.filter(|(at, slot)| at != slot).collect()
+    pairs.filter(|(at, slot)| at != slot).into_map()
 }
 
 fn placeholders(resource: &Resource) -> BTreeMap<String, String> {
@@ -162,5 +163,5 @@ fn placeholders(resource: &Resource) -> BTreeMap<String, String> {
         .chain(in_paths)
         .filter(|address| resource.attributes.find(address).is_some())
         .map(|address| (address.to_owned(), places::slot(resource, address)))
-        .collect()
+        .into_map()
 }

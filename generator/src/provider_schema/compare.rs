@@ -10,6 +10,7 @@ use super::{
 use crate::evolve::{Change, Rule};
 use crate::model::{self, AttributeMap, Returned, Sent};
 use std::collections::BTreeSet;
+use tfsdk_conventions::collections::OrderBy;
 use tfsdk_conventions::suggestion::{Suggestion, Value as Setting};
 
 const REMOVE: &str = "Remove it from configurations and references.";
@@ -92,7 +93,7 @@ pub(super) fn compare_served(
         );
     }
     let mut changes = log.changes;
-    changes.sort_by(|one, other| (!one.breaking, one).cmp(&(!other.breaking, other)));
+    changes.order_by(|one, other| (!one.breaking, one).cmp(&(!other.breaking, other)));
     changes
 }
 

@@ -7,6 +7,7 @@ use crate::diagnostic::brief;
 use crate::model;
 use tfplugin6::proto;
 use tfplugin6::proto::schema::{self, nested_block, object};
+use tfsdk_conventions::collections::IntoMap;
 
 /// The error completes "its schema has ".
 type Result<T> = std::result::Result<T, String>;
@@ -36,7 +37,7 @@ pub fn of_plugin(schemas: &tfsdk_beside::Schemas, address: String) -> Result<Pro
             .keys()
             .map(|name| checked(name))
             .collect::<Result<_>>()?,
-        identities: identities.collect(),
+        identities: identities.into_map(),
     })
 }
 

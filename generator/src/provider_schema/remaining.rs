@@ -7,6 +7,7 @@ use crate::evolve::{Change, serves};
 use crate::model::Provider;
 use serde::Serialize;
 use std::collections::BTreeMap;
+use tfsdk_conventions::collections::OrderBy;
 
 /// A type or function that the old provider serves.
 #[derive(Debug, Serialize)]
@@ -90,6 +91,6 @@ pub fn remaining(
                 differences: None,
             }),
     );
-    all.sort_by_key(|one| one.differences.unwrap_or(usize::MAX));
+    all.order_by_key(|one| one.differences.unwrap_or(usize::MAX));
     all
 }

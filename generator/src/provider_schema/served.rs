@@ -6,6 +6,7 @@ use tfsdk::provider::Provider as _;
 use tfsdk::schema::{
     Attribute, AttributeKind, Block, BlockNestingMode, NestedBlock, NestingMode, Schema,
 };
+use tfsdk_conventions::collections::IntoMap;
 use tfsdk_rest::RestProvider;
 
 fn provider(model: &model::Provider) -> RestProvider {
@@ -24,7 +25,7 @@ pub(super) fn schema(model: &model::Provider) -> ProviderSchema {
         ($all:expr) => {
             $all.iter()
                 .map(|one| (one.type_name().to_owned(), type_schema(&one.schema())))
-                .collect()
+                .into_map()
         };
     }
     let resources = provider.resource_types();
@@ -39,7 +40,7 @@ pub(super) fn schema(model: &model::Provider) -> ProviderSchema {
     ProviderSchema {
         address: model.registry.clone(),
         arguments: members(&provider.schema().block),
-        identities: identities.collect(),
+        identities: identities.into_map(),
         resources: types!(resources),
         data_sources: types!(provider.data_source_types()),
         ephemeral: types!(provider.ephemeral_resource_types()),
@@ -65,7 +66,7 @@ fn members(block: &Block) -> Members {
         .blocks
         .iter()
         .map(|(name, one)| (name.to_string(), nested_block(one)));
-    attributes.chain(blocks).collect()
+    attributes.chain(blocks).into_map()
 }
 
 fn attribute(served: &Attribute) -> Member {
@@ -76,7 +77,7 @@ fn attribute(served: &Attribute) -> Member {
                 inner
                     .iter()
                     .map(|(name, one)| (name.to_string(), attribute(one)))
-                    .collect(),
+                    .into_map(),
             );
             let ty = match mode {
                 NestingMode::Single => object,
@@ -132,7 +133,7 @@ pub(super) fn constraint(served: &tfsdk::Type, presence: Presence) -> Type {
                 members
                     .iter()
                     .map(|(name, ty)| (name.clone(), member(ty)))
-                    .collect(),
+                    .into_map(),
             )
         }
     }

@@ -7,6 +7,7 @@ use crate::sample::Sampler;
 use crate::schema::Schema;
 use serde_json::Value;
 use std::collections::BTreeMap;
+use tfsdk_conventions::collections::IntoMap;
 use tfsdk_conventions::{id, stamp};
 
 /// Differs from the serials of all objects, so that its samples do too.
@@ -135,7 +136,7 @@ impl Search<'_> {
                 self.sampler.value(&written.property(name), name),
             )
         });
-        let members = members.collect();
+        let members = members.into_map();
         let value = match written.kind() {
             "object" => Value::Object(members),
             "string" if shown.kind() == "string" => self.sampler.value(written, name),

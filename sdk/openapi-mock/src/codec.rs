@@ -4,6 +4,7 @@ use crate::schema::Schema;
 use base64::prelude::{BASE64_STANDARD, Engine as _};
 use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, percent_decode_str, utf8_percent_encode};
 use serde_json::{Value, json};
+use tfsdk_conventions::collections::OrderBy;
 
 const RESERVED: &AsciiSet = &NON_ALPHANUMERIC
     .remove(b'-')
@@ -167,7 +168,7 @@ pub(crate) fn typed(schema: &Schema, value: Value) -> Value {
             if schema.items().exists() && object.keys().all(|key| key.parse::<usize>().is_ok()) =>
         {
             let mut all: Vec<_> = object.into_iter().collect();
-            all.sort_by_key(|(index, _)| index.parse::<usize>().ok());
+            all.order_by_key(|(index, _)| index.parse::<usize>().ok());
             typed(
                 schema,
                 all.into_iter().map(|(_, element)| element).collect(),

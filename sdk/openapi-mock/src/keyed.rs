@@ -14,6 +14,7 @@ use crate::task::{self, Written};
 use crate::{codec, complete, moves, page, patch, receipt, write};
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
+use tfsdk_conventions::collections::IntoMap;
 
 /// `None` if the operation is not in `x-mock-steps`.
 pub fn reply(request: &Request, store: &mut Store) -> Option<Reply> {
@@ -97,7 +98,7 @@ impl<'a> Step<'a> {
     /// Finds the object with the request's keys. A create finds one only as an upsert: with keys, or of a singleton.
     fn find(&self, store: &Store) -> Option<String> {
         // A parent's `{id}` has the same pointer as the object's own, which comes last.
-        let keys = BTreeMap::from_iter(self.keys());
+        let keys: BTreeMap<_, _> = self.keys().into_map();
         self.all(store).into_iter().find(|key| {
             let object = store.objects[key].visible();
             keys.iter().all(|(pointer, wanted)| {

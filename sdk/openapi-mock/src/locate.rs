@@ -5,6 +5,7 @@ use crate::envelope::{METADATA, WRAPPERS};
 use crate::schema::{ELEMENT, Schema};
 use crate::words::{self, among};
 use std::cmp::Reverse;
+use tfsdk_conventions::collections::OrderBy;
 
 const DEEPEST: usize = 3;
 /// An object with more properties is no envelope.
@@ -47,7 +48,7 @@ impl Wanted<'_> {
         let mut found = Vec::new();
         self.collect(body, &[], &mut found);
         found.retain(|(path, shared)| !path.is_empty() && fits(path, *shared));
-        found.sort_by_key(|(path, shared)| {
+        found.order_by_key(|(path, shared)| {
             (
                 *shared == 0,
                 !self.is_named(path),

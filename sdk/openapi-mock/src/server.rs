@@ -18,6 +18,7 @@ use serde_json::{Value, json};
 use std::collections::{BTreeMap, VecDeque};
 use std::net::{Ipv4Addr, SocketAddr};
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+use tfsdk_conventions::collections::IntoMap;
 use tokio::{net::TcpListener, sync::oneshot};
 
 const LARGEST_BODY: usize = 32 << 20;
@@ -153,7 +154,7 @@ impl Mock {
         let all = store.objects.iter();
         all.filter(|(path, _)| !store.foreign.is_at(path))
             .map(|(path, entry)| (path.clone(), entry.value.clone()))
-            .collect()
+            .into_map()
     }
 
     /// Makes the next create also store somebody else's object of that type. Requests find it, and [`Self::objects`] omits it.

@@ -7,6 +7,7 @@ use crate::schema::{elements, members};
 use crate::words::{self, among};
 use serde_json::Value;
 use std::collections::{BTreeMap, BTreeSet};
+use tfsdk_conventions::collections::OrderBy;
 
 #[derive(Clone, Default)]
 pub struct Entry {
@@ -109,7 +110,7 @@ impl Store {
             .iter()
             .filter(|(key, entry)| same(split(key).0, path) || same(&entry.collection, path))
             .collect();
-        all.sort_by_key(|(_, entry)| entry.serial);
+        all.order_by_key(|(_, entry)| entry.serial);
         all.into_iter().map(|(key, _)| key.clone()).collect()
     }
 

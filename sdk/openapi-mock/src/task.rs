@@ -13,6 +13,7 @@ use crate::store::{Entry, Store};
 use crate::words::{self, among, fold};
 use crate::{codec, complete, envelope, patch, write};
 use serde_json::{Map, Value, json};
+use tfsdk_conventions::collections::IntoMap;
 
 const LINKS: [&str; 5] = ["url", "uri", "href", "link", "self"];
 const TASKS: [&str; 6] = ["status", "task", "operation", "job", "poll", "monitor"];
@@ -190,7 +191,7 @@ fn target_of(request: &Request, schema: &Schema, written: &Written) -> Map<Strin
             let members = property.names().into_iter().filter_map(|own| {
                 Some((own.to_owned(), value_of(own, &property.property(own), own)?))
             });
-            let section = Map::from_iter(members);
+            let section: Map<_, _> = members.into_map();
             return (!section.is_empty()).then(|| (name.to_owned(), section.into()));
         }
         let folded = fold(name);

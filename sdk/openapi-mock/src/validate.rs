@@ -5,6 +5,7 @@ use boon::{Compiler, ErrorKind, SchemaIndex, Schemas, ValidationError};
 use serde_json::{Map, Value, json};
 use std::collections::HashMap;
 use std::sync::{Arc, Mutex, PoisonError};
+use tfsdk_conventions::collections::IntoMap;
 use tfsdk_conventions::pointer::escape;
 
 const MOST_VIOLATIONS: usize = 10;
@@ -206,7 +207,7 @@ impl<'a> Translator<'a> {
         }
         let mut result: Map<_, _> = members(node)
             .filter_map(|(key, _)| Some((key.clone(), self.keyword(key, node, owner)?)))
-            .collect();
+            .into_map();
         // Taken literally, this would forbid the properties of the other members of an `allOf`.
         if limits_others(&node["additionalProperties"]) {
             let properties = result.entry("properties").or_insert(json!({}));

@@ -13,6 +13,7 @@ use openapi_mock::Breach;
 use openapi_mock::origin::{Offence, Origin};
 use serde_json::Value as Json;
 use tfsdk_cases::ResourceChecks;
+use tfsdk_conventions::collections::IntoMap;
 use tfsdk_conventions::fold;
 
 const MOST_AMENDMENTS: usize = 12;
@@ -182,7 +183,7 @@ impl Amendment<'_> {
         if self.offence.at.starts_with("/path") {
             let given = std::mem::take(&mut amended.case.given).into_iter();
             let moved = given.map(|(path, object)| (replace_segment(&path, &old, &new), object));
-            amended.case.given = moved.collect();
+            amended.case.given = moved.into_map();
         }
         Some(amended)
     }

@@ -4,6 +4,7 @@ use crate::outcome::remark;
 use crate::{Check, Failure, Outcome, Verdict};
 use serde::ser::{Serialize, SerializeStruct, Serializer};
 use std::collections::{BTreeMap, BTreeSet};
+use tfsdk_conventions::collections::IntoMap;
 
 /// An [`Outcome`] with the results of the checks. It serialises like one that has them among its steps.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -118,7 +119,7 @@ impl Serialize for Report {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
         let mut fields = serializer.serialize_struct("Report", 3)?;
         fields.serialize_field("skipped", &self.outcome.skipped)?;
-        fields.serialize_field("steps", &BTreeMap::from_iter(self.verdicts()))?;
+        fields.serialize_field("steps", &self.verdicts().into_map::<BTreeMap<_, _>>())?;
         fields.serialize_field("requests", &self.outcome.requests)?;
         if !self.statements.is_empty() {
             fields.serialize_field("mapping", &self.statements)?;

@@ -15,9 +15,12 @@
 //! | Which behaviours of the runtime does a mapping choose? | `safeguard` |
 //! | How is a suggested mapping line printed? | `suggestion` |
 //! | Which encodings and sizes may a user's file have? | `text` |
+//! | How is a list sorted, or a map collected, in little code? | `collections` |
 
 #[doc(hidden)]
 pub mod absence;
+#[doc(hidden)]
+pub mod collections;
 pub mod control;
 pub mod default_values;
 pub mod envelope;

@@ -4,6 +4,7 @@
 use crate::schema::{Attribute, Block, BlockNesting, Kind, Nested, NestedBlock, Nesting};
 use crate::value::{Value, in_set};
 use std::collections::BTreeMap;
+use tfsdk_conventions::collections::{IntoMap, OrderBy};
 
 /// `proposed_new_state` for a change from `prior` to `config`.
 pub fn proposed(block: &Block, prior: &Value, config: &Value) -> Value {
@@ -77,7 +78,7 @@ impl Contents<'_> {
             };
             (key.clone(), value)
         };
-        Value::Map(elements.iter().map(merged).collect())
+        Value::Map(elements.iter().map(merged).into_map())
     }
 
     /// Each configured element takes the first unused prior element that differs from it in
@@ -88,7 +89,7 @@ impl Contents<'_> {
         };
         let in_order = |elements: &[Value]| {
             let mut elements = elements.to_vec();
-            elements.sort_by(in_set);
+            elements.order_by(in_set);
             elements
         };
         let (elements, mut unused) = (in_order(elements), in_order(prior.elements()));

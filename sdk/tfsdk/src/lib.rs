@@ -14,13 +14,10 @@
 //! | What identifies an object, and what else is stored with it? | `identity`, `import_id`, `private_state` |
 //! | What can an operation use and report? | `context`, `wait`, `deferral`, `diagnostics`, `log` |
 //! | How does an RPC reach a trait method? | `proto6`, `engine` |
-//! | How are maps built with little machine code? | `collect` |
 #![deny(missing_docs)]
 
 pub mod action;
 pub mod address;
-#[doc(hidden)]
-pub mod collect;
 pub mod context;
 pub mod custom;
 pub mod data_source;

@@ -1,10 +1,10 @@
 //! Private state: JSON values by key, stored with a resource and hidden from users.
 
 use crate::Diagnostics;
-use crate::collect::IntoMap as _;
 use serde_json::value::RawValue;
 use std::collections::BTreeMap;
 use std::fmt;
+use tfsdk_conventions::collections::IntoMap;
 
 /// JSON values by key. Terraform stores them with the resource instance.
 ///

@@ -9,6 +9,7 @@ use similar::udiff::UnifiedHunkHeader;
 use similar::{ChangeTag, group_diff_ops};
 use std::path::Path;
 use std::time::{Duration, Instant};
+use tfsdk_conventions::collections::OrderBy;
 
 /// Lines of all patches together: about a screenful.
 const SCREEN: usize = 60;
@@ -88,7 +89,7 @@ impl Comparison {
             self.add_difference(record);
         }
         let mut differences = self.differences;
-        differences.sort_by(|a, b| a.path().cmp(b.path()));
+        differences.order_by(|a, b| a.path().cmp(b.path()));
         differences.extend(stale.into_iter().map(Difference::Stale));
         Ok(differences)
     }

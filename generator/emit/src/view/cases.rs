@@ -23,6 +23,7 @@ use serde::Serialize;
 use serde_json::{Value as Json, json};
 use std::collections::BTreeSet;
 use tfsdk_cases::{Case, Cases, MOCK_URL, Step, Values};
+use tfsdk_conventions::collections::{IntoMap, OrderBy};
 use tfsdk_conventions::placeholder::{self, Side};
 
 /// The number of cases that also run with the real Terraform by default; each takes seconds.
@@ -53,14 +54,14 @@ pub fn cases(provider: &Provider) -> Cases {
     });
     let mut cases = Cases {
         provider: provider_block(provider),
-        resources: resources.collect(),
+        resources: resources.into_map(),
     };
     let mut ranked: Vec<_> = cases
         .resources
         .values_mut()
         .filter(|case| case.skip.is_none())
         .collect();
-    ranked.sort_by_key(|case| {
+    ranked.order_by_key(|case| {
         (
             case.update.is_empty(),
             case.not_applicable.len(),
@@ -82,7 +83,7 @@ fn provider_block(provider: &Provider) -> Values {
         .chain(["endpoint"]);
     let mut provider_block: Values = addresses
         .map(|name| (name.to_owned(), MOCK_URL.into()))
-        .collect();
+        .into_map();
     for (name, variable) in provider
         .variables
         .iter()
@@ -151,7 +152,7 @@ fn case(resource: &Resource) -> Case {
         not_applicable: not_applicable(resource)
             .into_iter()
             .map(|(step, reason)| (step, reason.to_owned()))
-            .collect(),
+            .into_map(),
         ..Case::default()
     };
     configure(resource, &mut case);

@@ -3,6 +3,7 @@
 use crate::naming::identifier;
 pub use crate::naming::package;
 use std::collections::{BTreeMap, BTreeSet};
+use tfsdk_conventions::collections::IntoMap;
 
 const KEYWORDS: &str = " abstract as async await become box break const continue crate do dyn else \
     enum extern false final fn for gen if impl in let loop macro match mod move mut override priv \
@@ -115,7 +116,7 @@ fn distinct<'a>(
 }
 
 fn disambiguate(spelled: Vec<(&str, String)>) -> BTreeMap<&str, String> {
-    let spelled = BTreeMap::from_iter(spelled);
+    let spelled: BTreeMap<_, _> = spelled.into_map();
     let mut count: BTreeMap<String, usize> = BTreeMap::new();
     for name in spelled.values() {
         *count.entry(name.clone()).or_default() += 1;

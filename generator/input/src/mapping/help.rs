@@ -3,6 +3,7 @@
 use super::keys::{BLOCKS, Block, Key, MAPPING, Value};
 use crate::source::from_yaml;
 use serde_json::Value as Json;
+use tfsdk_conventions::collections::OrderBy;
 
 const EXAMPLES: &str = include_str!("keys/examples.yaml");
 
@@ -39,7 +40,7 @@ impl KeyHelp {
             let owners = owners.find(|all| !all.is_empty()).unwrap_or_default();
             found.retain(|(block, _)| owners.contains(&block.name));
         }
-        found.sort_by_key(|(block, _)| {
+        found.order_by_key(|(block, _)| {
             !COMMONEST
                 .iter()
                 .any(|one| block.name.eq_ignore_ascii_case(one))

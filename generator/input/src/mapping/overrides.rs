@@ -11,6 +11,7 @@ use super::attribute::reference::is_target;
 use crate::source::{Sources, Tree, glob};
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
+use tfsdk_conventions::collections::IntoMap;
 
 #[derive(Clone, Debug)]
 pub struct OverriddenReference {
@@ -114,7 +115,11 @@ fn forms<'a>(overrides: &'a Tree, provider: &str) -> BTreeMap<&'a str, &'a str> 
         let name = short(entry.get("name")?.as_str()?, provider);
         Some((name, entry.get("of")?.as_str()?))
     };
-    overrides.list("fixtures").iter().filter_map(form).collect()
+    overrides
+        .list("fixtures")
+        .iter()
+        .filter_map(form)
+        .into_map()
 }
 
 fn short<'a>(type_name: &'a str, provider: &str) -> &'a str {

@@ -4,6 +4,7 @@ use super::help::{Setting, example_settings, in_words, owner};
 use super::keys::{BLOCKS, Block, MAPPING, Value};
 use schemars::{Schema, json_schema};
 use serde_json::{Map, json};
+use tfsdk_conventions::collections::IntoMap;
 
 const MOST_EXAMPLES: usize = 2;
 
@@ -22,7 +23,7 @@ pub fn schema() -> Schema {
         json!("https://json-schema.org/draft/2020-12/schema"),
     );
     root.insert("title".to_owned(), json!("gen mapping"));
-    root.insert("$defs".to_owned(), named.collect::<Map<_, _>>().into());
+    root.insert("$defs".to_owned(), named.into_map::<Map<_, _>>().into());
     root
 }
 
@@ -43,7 +44,7 @@ fn object(block: &Block, examples: &[Setting]) -> Schema {
     let mut object = json_schema!({
         "description": block.description,
         "type": "object",
-        "properties": properties.collect::<Map<_, _>>(),
+        "properties": properties.into_map::<Map<_, _>>(),
         "additionalProperties": false,
     });
     if !block.required.is_empty() {

@@ -18,6 +18,7 @@ use crate::diagnostic::{Code, Diagnostic, Sink, nearest};
 use crate::source::{Position, Tree};
 use openapiv3::{ReferenceOr, StatusCode};
 use tfsdk_conventions::Template;
+use tfsdk_conventions::collections::{IntoMap, OrderBy};
 
 const METHODS: [(&str, Method); 5] = [
     ("get", Method::Get),
@@ -254,7 +255,7 @@ fn operation(
                 name: name.clone(),
                 schema: media.schema.as_ref().and_then(schema),
                 brackets: parts.any(|part| part.style.is_some()),
-                types: media.encoding.iter().filter_map(of_type).collect(),
+                types: media.encoding.iter().filter_map(of_type).into_map(),
                 example: (media.schema.as_ref())
                     .and_then(|schema| places.examples.get(&number(schema)?).cloned()),
                 whole: None,
@@ -289,7 +290,7 @@ fn operation(
             ReferenceOr::Reference { .. } => None,
         })
         .collect();
-    responses.sort_by(|a, b| a.status.cmp(&b.status));
+    responses.order_by(|a, b| a.status.cmp(&b.status));
     responses.shrink_to_fit();
     parameters.shrink_to_fit();
     Ok(Operation {

@@ -16,6 +16,7 @@ use cache::Keep;
 use composition::{all_of, conditional, inheritance, union};
 use keyword::bounds::{bound, format, number};
 use keyword::{enumeration, members, properties, ref_siblings, relation, unchecked, unsatisfiable};
+use tfsdk_conventions::collections::IntoMap;
 
 /// The maximum nesting of compositions. Real documents have fewer than ten levels.
 const MAX_DEPTH: usize = 64;
@@ -361,7 +362,7 @@ pub(super) fn own_keywords(position: &Position, node: &Tree) -> Schema {
             .iter()
             .filter(|(name, _)| name.starts_with("x-"))
             .map(|(name, value)| (name.to_string(), value.clone()))
-            .collect(),
+            .into_map(),
         contradiction: None,
         shape,
     }

@@ -3,6 +3,7 @@
 use super::block::WIDTH;
 use crate::source::{Tree, quote};
 use serde_json::Value as Json;
+use tfsdk_conventions::collections::OrderBy;
 use tfsdk_conventions::suggestion::Value;
 
 /// Keys that identify their object, and so come first in it.
@@ -65,7 +66,7 @@ pub fn ordered(value: &Json) -> Tree {
         Json::Array(all) => Tree::Array(all.iter().map(ordered).collect()),
         Json::Object(all) => {
             let mut members = Vec::from_iter(all);
-            members.sort_by_key(|(key, _)| !LEADING.contains(&key.as_str()));
+            members.order_by_key(|(key, _)| !LEADING.contains(&key.as_str()));
             let members = members.into_iter();
             Tree::Object(
                 members

@@ -6,6 +6,7 @@ use gen_declared as declared;
 use gen_model::model::{Authentication, Provider};
 use serde_json::{Value as Json, json};
 use std::collections::{BTreeMap, BTreeSet};
+use tfsdk_conventions::collections::IntoMap;
 use tfsdk_conventions::default_values::ignore_name;
 use tfsdk_rest::RestProvider;
 
@@ -105,7 +106,7 @@ fn cloned_where<T: Clone>(
     let wanted = all.iter().filter(|(name, one)| is_wanted(name, one));
     wanted
         .map(|(name, one)| (name.clone(), one.clone()))
-        .collect()
+        .into_map()
 }
 
 /// The provider's own settings. A clone would copy every type of a large API first.

@@ -19,6 +19,7 @@ use gen_lower::report::Analysis;
 use gen_model::model::{Fact, Presence};
 use serde_json::Value as Json;
 use std::collections::{BTreeMap, BTreeSet};
+use tfsdk_conventions::collections::OrderBy;
 
 /// The causes of untried arguments, the widest first.
 pub struct Forecast {
@@ -97,7 +98,7 @@ impl Forecast {
         for ((path, lack), types) in found.types_by_cause {
             causes.push(Cause::new(analysis, path, lack, &Vec::from_iter(&types)));
         }
-        causes.sort_by_key(|cause| std::cmp::Reverse((cause.types.len(), cause.is_required)));
+        causes.order_by_key(|cause| std::cmp::Reverse((cause.types.len(), cause.is_required)));
         let short = |name: &String| analysis.short(name).to_owned();
         Self {
             causes,

@@ -12,6 +12,7 @@ use super::Lifecycle;
 use crate::body;
 use crate::outcome::{Cause, Checked, FailedGroup, Step};
 use crate::table::blame::named_arguments;
+use tfsdk_conventions::collections::OrderBy;
 
 /// The result of one write of some arguments.
 enum Attempt {
@@ -87,7 +88,7 @@ impl Lifecycle<'_> {
                 || named.iter().any(|(name, _)| body::is_within(path, name))
         };
         let mut paths = group.paths.clone();
-        paths.sort_by_key(|path| !is_named(path));
+        paths.order_by_key(|path| !is_named(path));
         paths
     }
 

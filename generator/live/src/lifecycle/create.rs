@@ -11,6 +11,7 @@ use crate::outcome::{Cause, Cell, Checked, Step};
 use crate::server::Doubt;
 use gen_model::model::{Attribute, Fact, Presence};
 use serde_json::Value as Json;
+use tfsdk_conventions::collections::OrderBy;
 use tfsdk_testing::Action;
 
 /// The limit for objects with groups of arguments. Creates are costly on some servers. A rejected one does not count.
@@ -157,7 +158,7 @@ impl Lifecycle<'_> {
         // A create may fill in the members that an object lacks, so each object is also created with only one.
         let mut members = paths.clone();
         members.retain(|path| path.contains('.') && self.base[body::root(path)].is_null());
-        members.sort_by_key(|path| body::root(path).to_owned());
+        members.order_by_key(|path| body::root(path).to_owned());
         let objects = members.chunk_by(|one, other| body::root(one) == body::root(other));
         let ends = |all: &[String]| (all[0].clone(), all[all.len() - 1].clone());
         let (first, mut last): (Vec<_>, Vec<_>) =

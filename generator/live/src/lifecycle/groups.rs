@@ -12,6 +12,7 @@ use crate::table::blame::named_arguments;
 use gen_model::model::{Kind, Presence};
 use serde_json::Value as Json;
 use std::collections::VecDeque;
+use tfsdk_conventions::collections::OrderBy;
 
 /// A queue of groups. Each has the paths of arguments that are tried together.
 pub(super) type Groups = VecDeque<Vec<String>>;
@@ -213,7 +214,7 @@ impl Lifecycle<'_> {
                     .flatten()
                     .any(|(name, _)| body::is_within(path, name))
         };
-        paths.sort_by_key(|path| !is_blamed(path));
+        paths.order_by_key(|path| !is_blamed(path));
         let size = match paths.iter().filter(|path| is_blamed(path)).count() {
             _ if paths.len() < 2 => return,
             // This failure needs two arguments to occur, and is recorded already.

@@ -10,6 +10,7 @@ use crate::outcome::{Cause, Cell, Checked, Failure, Step};
 use crate::table::is_found_without_name;
 use gen_model::model::{Equality, Fact, Presence, Switched};
 use serde_json::Value as Json;
+use tfsdk_conventions::collections::OrderBy;
 
 const KEEPS_NAME: &str = "the test never unsets the name";
 
@@ -82,7 +83,7 @@ impl Lifecycle<'_> {
             .outcome
             .failures()
             .any(|((step, _), _)| *step == Step::Remove);
-        removed.sort_by_key(|one| self.is_unremoved(&one.path) == has_failed);
+        removed.order_by_key(|one| self.is_unremoved(&one.path) == has_failed);
         let Some(first) = removed.first() else {
             return Ok(());
         };

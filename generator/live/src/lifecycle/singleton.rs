@@ -4,6 +4,7 @@ use super::{Instance, Lifecycle};
 use crate::body;
 use crate::plan::import_id;
 use crate::server::Object;
+use tfsdk_conventions::collections::IntoMap;
 
 impl Lifecycle<'_> {
     /// Imports the singleton, and saves its state in `self.original`. One that lies below a test object needs no
@@ -19,7 +20,7 @@ impl Lifecycle<'_> {
                     body::text(body::get(&instance.config, name))?,
                 ))
             })
-            .collect();
+            .into_map();
         let scope = self.fixture.scope(self.test_plan, instance);
         let Some(request) = read.and_then(|read| read.request(&parameters, &scope)) else {
             return;

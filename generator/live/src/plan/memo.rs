@@ -5,6 +5,7 @@ use gen_model::model::{Provider, Resource};
 use std::cell::{OnceCell, RefCell};
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
+use tfsdk_conventions::collections::IntoMap;
 
 #[derive(Default)]
 pub struct Memo {
@@ -54,7 +55,7 @@ impl Memo {
         let found = Found {
             references: references.clone(),
             count: model.resources.len(),
-            resources: resources.collect(),
+            resources: resources.into_map(),
         };
         known.insert(type_name.to_owned(), found);
         references

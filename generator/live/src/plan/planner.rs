@@ -10,6 +10,7 @@ use serde_json::Value as Json;
 use std::cell::{OnceCell, RefCell};
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
+use tfsdk_conventions::collections::IntoMap;
 
 const NO_TARGET: &str = "not tried: it is a reference, and no resource was found for it; give it a `reference` or a \
     `lookup` under `rules` in the `--overrides` file";
@@ -307,7 +308,7 @@ impl<'a> Planner<'a> {
         arguments(&plan.resource.attributes, 1)
             .into_iter()
             .filter_map(reason)
-            .collect()
+            .into_map()
     }
 
     pub fn may_create(&self, type_name: &str) -> bool {

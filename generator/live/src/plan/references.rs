@@ -11,6 +11,7 @@ use gen_model::model::{Attribute, Fact, Kind, Operation, Presence, Provider, Res
 use serde_json::{Value as Json, json};
 use std::collections::BTreeMap;
 use tfsdk_conventions::Template;
+use tfsdk_conventions::collections::IntoMap;
 
 /// The attribute of another resource that an argument refers to.
 #[derive(Clone, Debug)]
@@ -308,7 +309,7 @@ pub fn in_overrides(
     let text = overrides.to_string();
     let embedded =
         placeholders(&text).filter_map(|one| Some((format!("{{{one}}}"), reference(one)?)));
-    whole.chain(embedded).collect()
+    whole.chain(embedded).into_map()
 }
 
 /// Lets the update point at a second object where the overrides give it no other placeholder than the create.

@@ -5,6 +5,7 @@ use super::TestPlan;
 use crate::body;
 use gen_model::model::{Fact, Operation, Presence, Provider, Resource};
 use std::collections::BTreeMap;
+use tfsdk_conventions::collections::IntoMap;
 
 /// Whether `operation` has the attribute in its query, its headers or its cookies.
 pub fn is_parameter(operation: &Operation, name: &str) -> bool {
@@ -69,6 +70,6 @@ impl TestPlan {
             (name.clone(), why)
         };
         let names = self.resource.attributes.keys();
-        names.filter(is_unset).map(reason).collect()
+        names.filter(is_unset).map(reason).into_map()
     }
 }

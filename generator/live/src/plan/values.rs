@@ -27,6 +27,7 @@ use gen_model::model::{Attribute, AttributeMap, Fact, Kind, Presence, Sent};
 use serde_json::Value as Json;
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::{Duration, SystemTime};
+use tfsdk_conventions::collections::OrderBy;
 
 /// In an override, stands for the object's unique name.
 const UNIQUE: &str = "{unique}";
@@ -269,7 +270,7 @@ impl Sampler<'_> {
         settable.retain(is_settable);
         // A map's own key has no meaning to the server, unlike an element of a list.
         let is_map = |one: &Attribute| matches!(one.kind, Kind::Map(_));
-        settable.sort_by_key(|path| !self.test_plan.attribute(path).is_some_and(is_map));
+        settable.order_by_key(|path| !self.test_plan.attribute(path).is_some_and(is_map));
         let alias = settable.iter().find_map(|path| {
             let attribute = self.test_plan.resource.attributes.get(path)?;
             let is_alias = attribute.kind == Kind::String && path.ends_with("alias");

@@ -3,6 +3,7 @@
 use super::{Check, Problem, ResourceReport};
 use crate::outcome::Cause;
 use std::collections::{BTreeMap, BTreeSet};
+use tfsdk_conventions::collections::OrderBy;
 
 #[derive(PartialEq, Eq, PartialOrd, Ord)]
 enum Finding<'r> {
@@ -74,7 +75,7 @@ impl<'r> Causes<'r> {
     /// The finding that blocks the most resources comes first.
     pub fn text(&self) -> String {
         let mut all = Vec::from_iter(&self.0);
-        all.sort_by_key(|(_, names)| std::cmp::Reverse(names.len()));
+        all.order_by_key(|(_, names)| std::cmp::Reverse(names.len()));
         let entries = String::from_iter(all.into_iter().map(|(finding, names)| {
             let what = finding.text();
             let names = Vec::from_iter(names.iter().copied());

@@ -41,6 +41,7 @@ use crate::outcome::{Cause, Leftover, Step};
 use gen_lower::report::one_line;
 use serde::{Serialize, Serializer};
 use std::collections::{BTreeMap, BTreeSet};
+use tfsdk_conventions::collections::IntoMap;
 
 #[derive(Debug, Default, Serialize)]
 #[serde(remote = "Self")]
@@ -369,7 +370,7 @@ impl Report {
         let all = options.searches.unresolved().into_iter();
         self.unresolved = all
             .map(|(call, why)| (call, one_line(&context.server.mask(&why))))
-            .collect();
+            .into_map();
     }
 
     fn count(&self, status: Status) -> usize {

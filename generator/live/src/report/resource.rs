@@ -12,6 +12,7 @@ use crate::outcome::{Cause, Cell, Failure, Key, NO_ARGUMENT, Outcome, Step, attr
 use crate::plan::arguments;
 use crate::table::blame::named_arguments;
 use std::collections::BTreeMap;
+use tfsdk_conventions::collections::{IntoMap, OrderBy};
 
 const NO_UPDATE: &str =
     "no update was verified; give a value under `update` in the `--overrides` file";
@@ -31,13 +32,13 @@ impl Writer<'_> {
             .into_iter()
             .filter_map(|step| Some((step, self.verdict(step)?)));
         let mut report = ResourceReport {
-            steps: steps.collect(),
+            steps: steps.into_map(),
             arguments: self.arguments(),
             adaptations: outcome
                 .adaptations
                 .keys()
                 .map(|adaptation| (adaptation.name(), outcome.adapted_arguments(*adaptation)))
-                .collect(),
+                .into_map(),
             advice: self.advice(),
             unused: self.tested.unused.clone(),
             notes: outcome
@@ -65,7 +66,7 @@ impl Writer<'_> {
             return self.of_quick_run(report);
         }
         let mut cells = Vec::from_iter(&outcome.cells);
-        cells.sort_by_key(|(_, cell)| !cell.is_open());
+        cells.order_by_key(|(_, cell)| !cell.is_open());
         for (key, cell) in cells {
             let is_unseen = cell.reason().is_some()
                 && outcome.unreturned.contains(&key.1)

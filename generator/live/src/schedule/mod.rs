@@ -20,6 +20,7 @@ use futures_util::stream::{FuturesUnordered, StreamExt};
 use queue::{Queue, Test};
 use std::cell::RefCell;
 use std::collections::{BTreeMap, BTreeSet};
+use tfsdk_conventions::collections::{IntoMap, OrderBy};
 
 /// A small run is quick anyway, and is spared the errors that some servers return for concurrent writes.
 const MOST_SERIAL_TESTS: usize = 10;
@@ -52,7 +53,7 @@ pub async fn run(
         context,
         fixer,
         selection,
-        slots: RefCell::new(slots.collect()),
+        slots: RefCell::new(slots.into_map()),
         requests: RefCell::default(),
     };
     let opening = schedule.opening();
@@ -89,7 +90,7 @@ impl<'s> Schedule<'s, '_> {
             (created.len() == 1).then_some((polls, resource.attributes.len()))
         };
         let mut small: Vec<&Test> = tests.iter().filter(|test| cost(test).is_some()).collect();
-        small.sort_by_key(|test| cost(test));
+        small.order_by_key(|test| cost(test));
         small.truncate(
             self.context
                 .options

@@ -13,6 +13,7 @@ use crate::body::{self, covers};
 use crate::marks::has_mark;
 use serde_json::{Map, Value as Json};
 use std::collections::BTreeSet;
+use tfsdk_conventions::collections::IntoMap;
 
 const TAKEN: &str = "an existing object has the same";
 const UNLISTED: &str = "no list shows whether an existing object has the same";
@@ -27,7 +28,7 @@ pub fn key_values(keys: &[PossibleKey], object: &Json) -> KeyValues {
     let members = Properties::of(object);
     let value =
         |key: &PossibleKey| Some((key.attribute.clone(), key.value_among(&members)?.clone()));
-    keys.iter().filter_map(value).collect()
+    keys.iter().filter_map(value).into_map()
 }
 
 /// Why a request is not sent.

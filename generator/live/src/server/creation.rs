@@ -15,6 +15,7 @@ use crate::body;
 use crate::marks::{has_mark, is_mark, is_marked};
 use serde_json::Value as Json;
 use std::collections::BTreeMap;
+use tfsdk_conventions::collections::IntoMap;
 use tfsdk_rest::declaration::Method;
 use tfsdk_rest::observe::HttpRequest;
 
@@ -378,5 +379,5 @@ fn unmarked_names(intent: &Intent, object: &Object, sent: &Json) -> BTreeMap<Str
     let last = last.and_then(|key| Some((key.to_owned(), object.parents.get(key)?.clone())));
     let keys = [given, last].into_iter().flatten();
     let keys = keys.filter(|(_, value)| !is_mark(value, &object.marker));
-    keys.chain(name).collect()
+    keys.chain(name).into_map()
 }

@@ -13,6 +13,7 @@ use crate::body;
 use crate::plan::renamed;
 use gen_model::model::Operation;
 use serde_json::Value as Json;
+use tfsdk_conventions::collections::IntoMap;
 use tfsdk_rest::observe::{HttpRequest, HttpResponse};
 
 /// The query parameters of `list`, by the attribute that each takes.
@@ -22,7 +23,7 @@ pub(super) fn of(list: &Operation) -> Parameters {
         .filter_map(|(parameter, argument)| {
             Some((argument.attribute()?.clone(), parameter.clone()))
         })
-        .collect()
+        .into_map()
 }
 
 impl Object {

@@ -9,6 +9,7 @@ use serde::{Deserialize, Serialize};
 use serde_json::Value as Json;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
+use tfsdk_conventions::collections::IntoMap;
 use tfsdk_conventions::id::is_creation_time;
 use tfsdk_conventions::status::marks_deletion;
 
@@ -105,7 +106,7 @@ impl History {
         let chosen = all.iter().filter(is_chosen);
         self.chosen = chosen
             .map(|one| (one.pointer(), one.value.clone()))
-            .collect();
+            .into_map();
         self.traits.learn(&all, marker, created);
         self.is_interrupted &= self.deletion.is_some();
         (self.seen, self.is_unread) = (Some(found.clone().into()), false);

@@ -8,6 +8,7 @@ use serde::{Deserialize, Serialize};
 use serde_json::Value as Json;
 use std::collections::{BTreeMap, BTreeSet};
 use tfsdk_conventions::Template;
+use tfsdk_conventions::collections::{IntoMap, OrderBy};
 
 /// An attribute in a request body.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
@@ -45,7 +46,7 @@ pub fn identity(resource: &Resource) -> Vec<String> {
         .collect();
     all.extend(in_formats.map(str::to_owned).chain(resource.import.clone()));
     // The last one is the id, also in a resource that has no other source for it than its requests.
-    all.sort_by_key(|name| !crate::plan::is_optional_scope(resource, name));
+    all.order_by_key(|name| !crate::plan::is_optional_scope(resource, name));
     all
 }
 
@@ -76,7 +77,7 @@ pub fn placeholders(template: &Json) -> BTreeMap<String, String> {
     let leaves = tree::leaves(template).into_iter();
     let named =
         leaves.filter_map(|(steps, one)| Some((pointer(&steps), placeholder(one)?.to_owned())));
-    named.collect()
+    named.into_map()
 }
 
 pub fn placeholder(value: &Json) -> Option<&str> {
@@ -124,7 +125,7 @@ pub fn in_body(
     let places = placeholders(&template(operation)).into_iter().chain(sent);
     places
         .filter_map(|(pointer, name)| Some((pointer, key(&name)?)))
-        .collect()
+        .into_map()
 }
 
 impl BodyKey {

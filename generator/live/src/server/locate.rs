@@ -5,6 +5,7 @@ use super::route::split_link;
 use super::{Exchange, Object, Parameters, Route, Server, Stage, decoded};
 use crate::body::{self, members};
 use crate::marks;
+use tfsdk_conventions::collections::OrderBy;
 
 use serde_json::Value as Json;
 use tfsdk_conventions::absence::OF_TEST_OBJECTS;
@@ -200,7 +201,7 @@ impl Server {
                 .then_some(2),
         };
         values.retain(|(_, key, text)| rank(key, text).is_some());
-        values.sort_by_key(|(depth, key, text)| (*depth, rank(key, text)));
+        values.order_by_key(|(depth, key, text)| (*depth, rank(key, text)));
         let mut base = object.parents.clone();
         for name in others {
             // A parent that the read names differently, as `{owner}` for the create's `{org}`.

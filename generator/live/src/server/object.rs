@@ -18,6 +18,7 @@ use serde::{Deserialize, Serialize};
 use serde_json::Value as Json;
 use std::sync::Arc;
 use tfsdk_conventions::Template;
+use tfsdk_conventions::collections::IntoMap;
 use tfsdk_rest::observe::matches_gone;
 
 /// How far the create request got.
@@ -168,7 +169,7 @@ impl Object {
         let among = listed.iter().flat_map(|read| &read.among);
         let listed_keys = among
             .map(|(place, name)| (name.clone(), body::as_pointer(place)))
-            .collect();
+            .into_map();
         let list = listed
             .into_iter()
             .chain(&operations.list)

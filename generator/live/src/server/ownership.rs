@@ -8,6 +8,7 @@ use super::{Exchange, Lookup, Object, Parameters, Server, Stage};
 use crate::body::{self, members};
 use crate::marks::{self, is_marked};
 use tfsdk_conventions::Template;
+use tfsdk_conventions::collections::OrderBy;
 use tfsdk_rest::declaration::Method;
 use tfsdk_rest::observe::HttpRequest;
 
@@ -88,7 +89,7 @@ impl Server {
         }
         let depth = all.iter().map(|one| one.depth).max();
         all.retain(|one| Some(one.depth) == depth);
-        all.sort_by_key(|one| (!state.objects[one.index].is_alive(), !one.is_known));
+        all.order_by_key(|one| (!state.objects[one.index].is_alive(), !one.is_known));
         all
     }
 

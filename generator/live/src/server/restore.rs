@@ -6,6 +6,7 @@ use crate::body::{self, members, normalised};
 use serde_json::{Map, Value as Json};
 use std::collections::BTreeSet;
 use std::time::Duration;
+use tfsdk_conventions::collections::IntoMap;
 use tfsdk_conventions::stamp::changes_with_writes;
 use tokio::time::{Instant, sleep};
 
@@ -227,7 +228,7 @@ fn restoring(original: &Json, now: &Json, added: Added) -> Map<String, Json> {
     };
     names
         .filter_map(|name| Some((name.clone(), value(name)?)))
-        .collect()
+        .into_map()
 }
 
 fn emptied(value: &Json) -> Json {

@@ -14,6 +14,7 @@ use serde::{Deserialize, Serialize};
 use serde_json::Value as Json;
 use std::collections::{BTreeMap, BTreeSet};
 use tfsdk_conventions::Template;
+use tfsdk_conventions::collections::IntoMap;
 use tfsdk_conventions::placeholder::Side;
 use tfsdk_rest::declaration::Method;
 use tfsdk_rest::observe::HttpRequest;
@@ -212,7 +213,7 @@ impl Route {
         Self {
             method: gen_lower::lower::method(operation.method),
             path,
-            query: query.collect(),
+            query: query.into_map(),
             template: request[BODY].clone(),
             body_keys: in_body.into_iter().collect(),
             optional: BTreeSet::new(),
@@ -308,7 +309,7 @@ impl Route {
         let found = self.body_keys.iter().filter_map(|(pointer, key)| {
             Some((key.attribute.clone(), BodyKey::read(sent, pointer)?))
         });
-        (!is_other).then(|| found.collect())
+        (!is_other).then(|| found.into_map())
     }
 
     pub fn matches_path(&self, path: &str) -> Option<Parameters> {

@@ -9,6 +9,7 @@ use gen_model::model::{Attribute, AttributeMap, Resource};
 use gen_search::tree;
 use serde_json::Value as Json;
 use std::collections::{BTreeMap, BTreeSet};
+use tfsdk_conventions::collections::OrderBy;
 use tfsdk_conventions::secret;
 use tfsdk_rest::observe::CredentialMask;
 
@@ -270,7 +271,7 @@ impl Secrets {
             .iter()
             .filter(|one| text.contains(*one))
             .collect();
-        found.sort_by_key(|one| std::cmp::Reverse(one.len()));
+        found.order_by_key(|one| std::cmp::Reverse(one.len()));
         found
             .into_iter()
             .fold(text, |text, secret| match secret.starts_with('"') {

@@ -6,6 +6,7 @@ use crate::table::Write;
 pub use crate::walk::select;
 use gen_search::tree::{self, Steps};
 use serde_json::Value as Json;
+use tfsdk_conventions::collections::OrderBy;
 pub use tfsdk_conventions::property_path::EACH;
 
 /// Where a response has a value that was sent.
@@ -104,7 +105,7 @@ impl<'a> Tracer<'a> {
             .into_iter()
             .map(|keys| (self.name_match(&keys), keys))
             .collect();
-        all.sort_by_key(|(rank, keys)| {
+        all.order_by_key(|(rank, keys)| {
             (*rank, keys.len(), keys.last().is_none_or(|key| key != "id"))
         });
         let has_taken = |keys: &[String]| {

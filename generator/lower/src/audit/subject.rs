@@ -10,6 +10,7 @@ use crate::source::{Pointer, Position, Tree};
 use std::cell::OnceCell;
 use std::collections::{BTreeMap, HashSet};
 use tfsdk_conventions::PropertyPath;
+use tfsdk_conventions::collections::IntoMap;
 
 /// What the audits of all resources share.
 pub struct Audit<'a> {
@@ -38,7 +39,11 @@ impl<'a> Audit<'a> {
             api,
             provider,
             index: Index::new(api),
-            operations: api.operations.iter().map(|one| (one.call(), one)).collect(),
+            operations: api
+                .operations
+                .iter()
+                .map(|one| (one.call(), one))
+                .into_map(),
             optional_parameters,
             unused_updates: provider.unused_updates(),
             has_sample_defaults: OnceCell::new(),

@@ -3,6 +3,7 @@
 //! `gen provider` adds to the section `[Unreleased]`, and `gen package` moves that under the version's heading.
 
 use super::{Change, Entry, Rule};
+use tfsdk_conventions::collections::OrderBy;
 
 /// The file's name in the crate. It has no "generated" marker, because the author edits it too.
 pub const FILE: &str = "CHANGELOG.md";
@@ -194,7 +195,7 @@ fn entries_of(changes: &[Change]) -> Vec<Listed> {
 fn add(lines: &mut Vec<String>, start: usize, mut entries: Vec<Listed>) {
     let section = body(lines, start);
     entries.retain(|(_, entry)| !section.windows(entry.len()).any(|own| own == entry));
-    entries.sort_by_key(|(heading, _)| rank(heading));
+    entries.order_by_key(|(heading, _)| rank(heading));
     entries.dedup();
     for group in entries.chunk_by(|first, second| first.0 == second.0) {
         let new = group.iter().flat_map(|(_, entry)| entry.clone()).collect();

@@ -11,6 +11,7 @@ use crate::diagnostic::{Code, Diagnostic, Sink};
 use crate::mapping::{Mapping, Placed, StateMapping};
 use crate::model::{Attributes, Fact, Migration, Provider, Resource, Upgrade};
 use std::collections::{BTreeMap, BTreeSet};
+use tfsdk_conventions::collections::IntoMap;
 
 /// Sets each resource's import formats, identity, schema version, upgrades and former names in `model`. Reports the
 /// schema changes for which no upgrade can be derived.
@@ -46,7 +47,7 @@ pub fn record(model: &mut Provider, mapping: &Mapping, lock: &Lock, sink: &mut S
     let kept = pairs::resources(previous, model).kept.into_iter();
     let formers: BTreeMap<_, _> = kept
         .map(|(old, new)| (new.0.to_owned(), old.0.to_owned()))
-        .collect();
+        .into_map();
     for (name, resource) in &mut model.resources {
         let Some(former) = formers.get(name) else {
             continue;
@@ -187,7 +188,7 @@ fn upgrade(
         .retain(|obstacle| !(has_mapped_upgrade && obstacle.remedy.is_none()));
 
     let earlier = old.state.upgrades.iter();
-    let mut all: BTreeMap<_, _> = earlier.map(|one| (one.version, one.clone())).collect();
+    let mut all: BTreeMap<_, _> = earlier.map(|one| (one.version, one.clone())).into_map();
     for (version, steps) in &entry.upgrades {
         let upgrade = all.entry(*version).or_default();
         for step in steps.iter().filter(|_| *version <= old.schema_version) {

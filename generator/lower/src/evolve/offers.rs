@@ -7,6 +7,7 @@ use crate::lower::Inferred;
 use crate::mapping::Mapping;
 use crate::model::{Presence, Provider};
 use std::collections::{BTreeMap, BTreeSet};
+use tfsdk_conventions::collections::OrderBy;
 use tfsdk_conventions::suggestion::{Suggestion, Value};
 
 /// Reports one note for each type whose locked form differs from the `inferred` one in ways that the mapping has not
@@ -25,7 +26,7 @@ pub(crate) fn report(model: &Provider, inferred: Inferred, mapping: &Mapping, si
     }
     let declined = mapping.declined_offers();
     let mut all = Vec::from_iter(by_name);
-    all.sort_by_key(|(_, changes)| changes.iter().all(|one| one.kind != "resource"));
+    all.order_by_key(|(_, changes)| changes.iter().all(|one| one.kind != "resource"));
     for (name, mut changes) in all {
         let short = name
             .strip_prefix(&format!("{}_", model.name))

@@ -3,6 +3,7 @@
 use crate::infer;
 use crate::model::{Attribute, AttributeMap, Operation, Presence, Provider, Resource};
 use std::collections::BTreeMap;
+use tfsdk_conventions::collections::IntoMap;
 
 pub(super) type Named<'a, T> = (&'a str, &'a T);
 
@@ -20,8 +21,8 @@ impl<'a, T> Pairs<'a, T> {
     ) -> Self {
         Self {
             kept: Vec::new(),
-            removed: old.collect(),
-            added: new.collect(),
+            removed: old.into_map(),
+            added: new.into_map(),
         }
     }
 

@@ -15,6 +15,7 @@ use crate::naming;
 use crate::openapi::{Api, Method};
 use std::cell::LazyCell;
 use std::collections::{BTreeMap, HashSet};
+use tfsdk_conventions::collections::IntoMap;
 use tfsdk_conventions::is_listed;
 
 /// With this many objects that can be deleted, a missing delete is by design and not an omission.
@@ -44,7 +45,7 @@ pub fn hold_back(api: &Api, paths: &Paths<'_>, proposals: &mut [Proposal]) {
         paths,
         references: LazyCell::new(Box::new(|| references(api, proposals))),
         has_many_deletes: complete.count() >= MANY_DELETES,
-        creatable: creatable.map(|one| (key(path(api, one)), one)).collect(),
+        creatable: creatable.map(|one| (key(path(api, one)), one)).into_map(),
     };
     let doubts: Vec<_> = proposals.iter().map(|one| document.doubt(one)).collect();
     drop(document);

@@ -93,6 +93,7 @@ pub use request_fields::takes_object;
 pub use safety::{changes_existing, client_errors, is_described_as_upsert};
 pub(crate) use slashes::keep_slashes;
 
+use tfsdk_conventions::collections::OrderBy;
 pub use unions::flat;
 use unions::{body_fields, flat_request};
 pub use version::{pin_versions, with_version_of};
@@ -171,7 +172,7 @@ pub(crate) fn propose(api: &Api) -> Vec<Proposal> {
 
     candidates::hold_back(api, &paths, &mut proposals);
     names::assign(api, &mut proposals);
-    proposals.sort_by(|a, b| a.name.cmp(&b.name));
+    proposals.order_by(|a, b| a.name.cmp(&b.name));
     proposals
 }
 
@@ -213,7 +214,7 @@ pub(crate) fn admit(api: &Api, proposals: &mut Vec<Proposal>, added: &[usize], p
         }
         proposals.push(proposal);
     }
-    proposals.sort_by(|a, b| a.name.cmp(&b.name));
+    proposals.order_by(|a, b| a.name.cmp(&b.name));
 }
 
 /// The path by which a mapping entry selects `proposal`. Without a REST path, only the create's path is unique to it.

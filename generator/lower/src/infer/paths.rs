@@ -6,6 +6,7 @@ use super::{key, names};
 use crate::naming::{self, verbs};
 use crate::openapi::{Api, Method, Operation};
 use std::collections::{BTreeMap, BTreeSet};
+use tfsdk_conventions::collections::IntoMap;
 use tfsdk_conventions::id;
 
 /// A *stray* create is one that is not the POST on an item's collection. A noun with more is too general to match.
@@ -231,7 +232,7 @@ fn stems(api: &Api) -> BTreeMap<String, String> {
         .filter(|path| without_format(path) != path_template::without_fragment(path));
     let mut stems: BTreeMap<_, _> = suffixed
         .map(|path| (key(path), key(without_format(path))))
-        .collect();
+        .into_map();
     if !stems.is_empty() {
         let plain: BTreeSet<String> = paths.map(key).collect();
         stems.retain(|_, stem| !plain.contains(stem));

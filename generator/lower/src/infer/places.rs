@@ -6,6 +6,7 @@ use crate::openapi::{Api, Property, Schema, Shape};
 use crate::source::Position;
 use std::cmp::Reverse;
 use std::collections::BTreeSet;
+use tfsdk_conventions::collections::OrderBy;
 use tfsdk_conventions::id;
 
 /// Levels of envelopes around an object.
@@ -66,7 +67,7 @@ pub fn fields(api: &Api, request: &Position) -> BTreeSet<String> {
 pub fn below(api: &Api, root: &Place, sent: &BTreeSet<String>) -> Vec<Place> {
     let mut found = Vec::new();
     collect(api, root, sent, &mut found);
-    found.sort_by_key(|one| (Reverse(one.fields.len()), one.steps.len()));
+    found.order_by_key(|one| (Reverse(one.fields.len()), one.steps.len()));
     found
 }
 

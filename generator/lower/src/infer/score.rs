@@ -3,6 +3,7 @@
 use crate::model::{Fact, Reason};
 use crate::openapi::Api;
 use std::cmp::Reverse;
+use tfsdk_conventions::collections::OrderBy;
 
 /// An operation with its points, and an explanation of each term.
 #[derive(Clone, Debug)]
@@ -40,7 +41,7 @@ impl Scored {
 /// The best first. Equal scores keep their order.
 pub fn ranked(all: impl IntoIterator<Item = Scored>) -> Vec<Scored> {
     let mut all = Vec::from_iter(all);
-    all.sort_by_key(|one| Reverse(one.points));
+    all.order_by_key(|one| Reverse(one.points));
     all
 }
 

@@ -4,6 +4,7 @@ use crate::openapi::{Additional, Api, Choice, Object, Operation, Property, Schem
 use crate::source::Position;
 use gen_search::field::{self, Field};
 use std::rc::Rc;
+use tfsdk_conventions::collections::OrderBy;
 
 /// The schema at `position`. A union of objects becomes one object with the properties that all variants share; the
 /// others remain in its `choice`.
@@ -19,7 +20,7 @@ pub fn flat(api: &Api, position: &Position) -> Rc<Schema> {
     };
     let mut properties = declared;
     properties.extend(shared(api, choice));
-    properties.sort_by(|a, b| a.name.cmp(&b.name));
+    properties.order_by(|a, b| a.name.cmp(&b.name));
     properties.dedup_by(|later, earlier| later.name == earlier.name);
     let is_merged = |one: &Property| {
         properties

@@ -3,6 +3,7 @@
 use crate::naming::fold;
 use crate::openapi::{Api, Location, Operation};
 use std::borrow::Cow;
+use tfsdk_conventions::collections::OrderBy;
 
 /// Replaces the parameter by its default in all paths, unless it is `provided` by the provider block.
 pub fn pin_versions<'a>(api: &mut Api, provided: impl IntoIterator<Item = &'a String>) {
@@ -16,7 +17,7 @@ pub fn pin_versions<'a>(api: &mut Api, provided: impl IntoIterator<Item = &'a St
         }
     }
     api.operations
-        .sort_by(|a, b| (&a.path, a.method).cmp(&(&b.path, b.method)));
+        .order_by(|a, b| (&a.path, a.method).cmp(&(&b.path, b.method)));
 }
 
 /// The index of the version parameter, and the path with its default filled in.

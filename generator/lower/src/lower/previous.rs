@@ -12,6 +12,7 @@ use crate::naming;
 use crate::openapi::Api;
 use std::cell::RefCell;
 use std::collections::{BTreeSet, HashMap};
+use tfsdk_conventions::collections::OrderBy;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Role {
@@ -324,7 +325,7 @@ fn member<'a>(object: &'a AttributeMap, name: &str) -> Option<&'a Attribute> {
 fn assign_names(mut claims: Vec<(&mut String, Option<String>, &str)>) {
     let mut pinned = BTreeSet::new();
     // If two claim one previous name, the one whose inferred name is the same gets it.
-    claims.sort_by_key(|(name, former, _)| former.as_ref() != Some(&**name));
+    claims.order_by_key(|(name, former, _)| former.as_ref() != Some(&**name));
     claims.retain_mut(|(name, former, _)| match former.take() {
         Some(former) if pinned.insert(former.clone()) => {
             **name = former;

@@ -9,6 +9,7 @@ use crate::lower::why_held_back;
 use crate::model::Candidate;
 use serde::Serialize;
 use std::collections::{BTreeMap, BTreeSet};
+use tfsdk_conventions::collections::IntoMap;
 use types::{Attribute, Type};
 
 #[derive(Debug, Serialize)]
@@ -126,7 +127,9 @@ fn operations(analysis: &Analysis, entities: &[Entity<'_>]) -> Vec<Operation> {
         }
     }
     let skipped = analysis.model.skipped.iter();
-    let skipped: BTreeMap<_, _> = skipped.map(|skipped| (&skipped.subject, skipped)).collect();
+    let skipped: BTreeMap<_, _> = skipped
+        .map(|skipped| (&skipped.subject, skipped))
+        .into_map();
     let losses = BTreeSet::from_iter(analysis.model.losses());
     let operations = analysis.api.operations.iter().zip(uses);
     operations

@@ -4,6 +4,7 @@ use crate::model::{
     Attribute, AttributeMap, Confidence, Doubt, Operation, Provider, Reason, ThenRole,
 };
 use serde::Serialize;
+use tfsdk_conventions::collections::OrderBy;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "snake_case")]
@@ -117,7 +118,7 @@ impl<'a> Entity<'a> {
         let mut all: Vec<_> = schemas
             .flat_map(|(index, schema)| Member::of(schema, index > 0))
             .collect();
-        all.sort_by_key(|member| member.name);
+        all.order_by_key(|member| member.name);
         all.dedup_by_key(|member| member.name);
         all
     }

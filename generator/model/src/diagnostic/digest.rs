@@ -3,6 +3,7 @@
 use super::{Code, Diagnostic, Severity, Style, locate_all, render};
 use crate::source::Sources;
 use std::collections::BTreeMap;
+use tfsdk_conventions::collections::OrderBy;
 
 /// No more diagnostics than this fit on a screen.
 const MOST: usize = 24;
@@ -27,7 +28,7 @@ pub fn digest(
             (message.severity, *count > 1)
         })
         .collect();
-    order.sort_by_key(|index| (ranks[*index], *index));
+    order.order_by_key(|index| (ranks[*index], *index));
     if lines < usize::MAX {
         order.truncate(MOST);
     }

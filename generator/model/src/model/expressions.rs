@@ -7,6 +7,7 @@ use super::{
     Provider, Reason, Resource,
 };
 use std::collections::{BTreeMap, HashMap};
+use tfsdk_conventions::collections::IntoMap;
 
 /// Sources by their keys, which [`ExpressionKey::parse`] reads.
 pub type Expressions = BTreeMap<String, String>;
@@ -103,7 +104,7 @@ impl Finder {
     fn of_type(&mut self, own: &Expressions, attributes: &AttributeMap) -> Expressions {
         let nested = self.of_object(attributes).into_iter();
         let nested = nested.map(|(key, source)| (format!("attributes.{key}"), source));
-        own.clone().into_iter().chain(nested).collect()
+        own.clone().into_iter().chain(nested).into_map()
     }
 
     /// A data source may share the attributes of a resource, but sends none of them.

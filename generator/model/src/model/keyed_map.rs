@@ -8,6 +8,7 @@ use super::{
     Attribute, AttributeMap, Clear, Equality, Kind, PlanRule, Presence, Provider, Returned,
 };
 use serde_json::Value as Json;
+use tfsdk_conventions::collections::IntoMap;
 use tfsdk_conventions::id;
 
 /// One list that Terraform sees as a map.
@@ -118,7 +119,7 @@ impl Attribute {
             };
             Some((text, element.take()))
         });
-        *value = Json::Object(entries.collect());
+        *value = Json::Object(entries.into_map());
     }
 
     /// The reverse of [`Self::write_as_maps`]. A list stays as it is.

@@ -10,6 +10,7 @@ use super::{Attribute, AttributeMap, Attributes, Provider, Reasons, Resource};
 use std::collections::hash_map::DefaultHasher;
 use std::collections::{BTreeMap, HashMap, HashSet};
 use std::hash::{Hash, Hasher};
+use tfsdk_conventions::collections::IntoMap;
 
 /// An interner of the distinct objects seen so far. It keeps them alive, so that their addresses stay unique.
 #[derive(Debug, Default)]
@@ -136,7 +137,7 @@ impl Provider {
                 let name = names.get(&object.attributes.identity())?;
                 Some((name.clone(), referencer.inside(&object.attributes)))
             })
-            .collect();
+            .into_map();
         for source in self.data_sources.values_mut() {
             if let Some(owner) = source.attributes.shared() {
                 source.attributes = self.resources[owner].attributes.under(owner);

@@ -4,6 +4,7 @@ use super::{Kind, Literal, Resource, Then, Validator};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 use std::fmt;
+use tfsdk_conventions::collections::IntoMap;
 
 /// The value of an attribute before or after a switch.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -61,10 +62,10 @@ impl Switch {
         let Self { sets, requires } = self.clone();
         let (sets, requires) = (sets.into_iter(), requires.into_iter());
         Self {
-            sets: sets.map(|(name, value)| (renamed(&name), value)).collect(),
+            sets: sets.map(|(name, value)| (renamed(&name), value)).into_map(),
             requires: requires
                 .map(|(name, values)| (renamed(&name), values))
-                .collect(),
+                .into_map(),
         }
     }
 }

@@ -4,6 +4,7 @@
 use super::{Fact, Method, Provider, Resource, Skipped};
 use crate::naming::fold;
 use std::collections::{BTreeMap, BTreeSet};
+use tfsdk_conventions::collections::IntoMap;
 
 /// In order of preference.
 const DEACTIVATING: [&str; 6] = [
@@ -67,7 +68,7 @@ impl Provider {
             let (.., call) = by_item.get(&shape(&delete.path))?.iter().min()?;
             Some((name.as_str(), call.clone()))
         });
-        found.collect()
+        found.into_map()
     }
 
     /// By resource type, operations such as `PUT /pets/{id}`, separated by commas.
@@ -82,7 +83,7 @@ impl Provider {
             let unused = unused(resource, &writes)?;
             (!unused.is_empty()).then(|| (name.as_str(), unused.join(", ")))
         });
-        found.collect()
+        found.into_map()
     }
 }
 

@@ -4,6 +4,7 @@ use gen_model::model::{Attribute, Connection, Resource};
 use serde_json::{Map, Value as Json, json};
 use std::collections::BTreeSet;
 use tfsdk_conventions::Template;
+use tfsdk_conventions::collections::IntoMap;
 
 /// The fields whose lists have no order. The order of every other list counts.
 const SETS: [&str; 26] = [
@@ -136,7 +137,7 @@ fn lowercase_names(headers: &mut Map<String, Json>) {
     let lowercase = headers
         .iter()
         .map(|(name, value)| (name.to_ascii_lowercase(), value.clone()));
-    let lowercase = Map::from_iter(lowercase);
+    let lowercase: Map<_, _> = lowercase.into_map();
     if lowercase.len() == headers.len() {
         *headers = lowercase;
     }

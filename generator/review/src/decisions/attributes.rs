@@ -8,6 +8,7 @@ use gen_model::model::{Attribute, AttributeMap, Presence, Validator};
 use serde_json::{Value as Json, json};
 use std::cell::RefCell;
 use std::collections::{HashMap, VecDeque};
+use tfsdk_conventions::collections::OrderBy;
 use tfsdk_conventions::secret;
 
 /// The most members that the row of a computed object names.
@@ -131,7 +132,7 @@ pub fn rows<'a>(managed: Managed<'a>, shapes: &Shapes, detail: Detail) -> Vec<De
             about: About::Attribute(chain),
         });
     }
-    rows.sort_by(|left, right| {
+    rows.order_by(|left, right| {
         left.row
             .subject
             .split('.')

@@ -8,6 +8,7 @@ use crate::spelling::{first_words, series, words};
 use gen_input::openapi::Location;
 use gen_model::model::{Attribute, AttributeMap, DataSource, Kind, Lookup, Operation, Presence};
 use std::collections::HashSet;
+use tfsdk_conventions::collections::OrderBy;
 use tfsdk_conventions::{fold, is_listed, secret};
 
 /// The data source's own sheet has the others.
@@ -150,7 +151,7 @@ pub fn further_lookups(
     });
     let mut usable = Vec::from_iter(usable);
     // A string that a create requires is the likeliest to be unique.
-    usable.sort_by_key(|(_, attribute)| {
+    usable.order_by_key(|(_, attribute)| {
         (
             attribute.presence != Presence::Required,
             attribute.kind != Kind::String,

@@ -3,6 +3,7 @@
 use crate::spelling::quoted;
 use serde_json::value::RawValue;
 use std::collections::BTreeMap;
+use tfsdk_conventions::collections::IntoMap;
 
 /// Values of at most so many bytes are easier to read whole.
 const SHORT: usize = 60;
@@ -42,7 +43,7 @@ fn members(json: &str) -> Option<BTreeMap<String, &RawValue>> {
 
 fn elements(json: &str) -> Option<BTreeMap<usize, &RawValue>> {
     let elements: Vec<&RawValue> = serde_json::from_str(json).ok()?;
-    Some(elements.into_iter().enumerate().collect())
+    Some(elements.into_iter().enumerate().into_map())
 }
 
 /// The members or elements of each side, with a gap for each run of common ones.

@@ -12,6 +12,7 @@ use gen_model::source::{Pointer, Position, Tree};
 use serde_json::{Value as Json, json};
 use std::collections::BTreeMap;
 use tfsdk_conventions::PropertyPath;
+use tfsdk_conventions::collections::IntoMap;
 use tfsdk_jq::Program;
 
 /// The most characters of a value.
@@ -72,7 +73,7 @@ fn by_step<'a>(
     let present = calls
         .into_iter()
         .filter_map(|(step, call)| Some((step.to_owned(), call?)));
-    present.collect()
+    present.into_map()
 }
 
 fn add_result(trial: &Trial<'_>, key: &str, row: &mut Row) {

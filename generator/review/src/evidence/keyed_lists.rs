@@ -6,6 +6,7 @@ use crate::row::{Label, Row};
 use gen_input::mapping::keys::{AttributeKey, SettingsKey};
 use gen_lower::for_review::seems_ordered;
 use gen_model::model::{Attribute, AttributeMap, Equality, Kind};
+use tfsdk_conventions::collections::OrderBy;
 use tfsdk_conventions::suggestion::{Suggestion, Value};
 
 const DEEPEST: usize = 3;
@@ -18,7 +19,7 @@ pub fn row(managed: Managed<'_>) -> Option<Row> {
     if lists.is_empty() {
         return None;
     }
-    lists.sort_by_key(|(address, _)| address.matches('.').count());
+    lists.order_by_key(|(address, _)| address.matches('.').count());
     let resource = managed.model.entry_of(managed.type_name);
     let lines = lists.iter().take(MOST_LISTS).map(|(address, key)| {
         let order = Value::object([("key", (*key).into())]);

@@ -13,6 +13,7 @@ use gen_lower::infer;
 use gen_model::model::{self, Presence};
 use gen_model::source::Position;
 use std::collections::BTreeSet;
+use tfsdk_conventions::collections::OrderBy;
 use tfsdk_conventions::fold;
 
 /// How many bytes of a description a brief sheet quotes.
@@ -251,7 +252,7 @@ pub fn rows(document: &Document<'_>, managed: Managed<'_>, bodies: &Bodies<'_>) 
             near.push((nearness, !home.concerns_argument(neighbour), number));
         }
     }
-    near.sort_by_key(|(nearness, is_unrelated, number)| {
+    near.order_by_key(|(nearness, is_unrelated, number)| {
         (
             document.api.operations[*number].method == Method::Get,
             *is_unrelated,

@@ -16,6 +16,7 @@ use gen_model::model;
 use gen_model::source::Position;
 use serde_json::json;
 use std::collections::BTreeSet;
+use tfsdk_conventions::collections::OrderBy;
 
 /// How many bytes of a description a brief sheet quotes.
 pub const WRITE_LIMIT: usize = 2500;
@@ -294,7 +295,7 @@ pub fn unsent_parameters(
             .iter()
             .filter(|parameter| !sent::has_parameter(document.model, call, parameter)),
     );
-    parameters.sort_by_key(|parameter| &parameter.name);
+    parameters.order_by_key(|parameter| &parameter.name);
     let rows = parameters.into_iter().map(|parameter| {
         let mut row = of_parameter(document, Label::Unsent, step, parameter).tracking_evidence();
         if document.is_everywhere(&parameter.name) {

@@ -9,6 +9,7 @@ use gen_input::openapi::{Dialect, Location, Method, Parameter, SecurityScheme};
 use gen_lower::infer;
 use gen_model::model::Provider;
 use std::collections::BTreeMap;
+use tfsdk_conventions::collections::OrderBy;
 use tfsdk_conventions::fold;
 
 /// How many bytes a brief sheet quotes about credentials.
@@ -151,7 +152,7 @@ impl Document<'_> {
                 .count()
         };
         let mut groups = Vec::from_iter(by_collection.into_values());
-        groups.sort_by_key(|numbers| std::cmp::Reverse(writes(numbers)));
+        groups.order_by_key(|numbers| std::cmp::Reverse(writes(numbers)));
         let rows = groups.iter().enumerate().map(|(position, numbers)| {
             let is_shown = position < MOST_PATHS && writes(numbers) > 0;
             self.unused_row(numbers).with_weight(if is_shown {

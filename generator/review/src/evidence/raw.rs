@@ -6,6 +6,7 @@ use crate::row::{Detail, Label, Row, Weight};
 use crate::spelling::{self, first_words, word, words};
 use gen_input::openapi::{Location, Operation};
 use gen_lower::infer;
+use tfsdk_conventions::collections::OrderBy;
 
 /// How many bytes of a description a brief sheet quotes.
 const LIMIT: usize = 1500;
@@ -50,7 +51,7 @@ impl Document<'_> {
         let is_wanted =
             |number: &usize| numbers.len() == 1 || self.uses[*number].resources.is_empty();
         let mut by_depth = Vec::from_iter(numbers.iter().copied().filter(is_wanted));
-        by_depth.sort_by_key(|number| self.api.operations[*number].path.matches('/').count());
+        by_depth.order_by_key(|number| self.api.operations[*number].path.matches('/').count());
         if detail == Detail::Brief {
             by_depth.truncate(MOST_DETAILED);
         }

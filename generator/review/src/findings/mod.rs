@@ -48,6 +48,7 @@ use crate::source;
 use gen_lower::for_review::{self, warned};
 use question::{Question, Topic, Weight};
 use std::collections::{BTreeMap, BTreeSet};
+use tfsdk_conventions::collections::OrderBy;
 
 #[derive(Debug, Default)]
 pub struct Findings {
@@ -110,7 +111,7 @@ fn grouped<'a>(all: impl Iterator<Item = &'a Question>) -> Vec<Vec<&'a Question>
         group.push(question);
     }
     let mut groups = Vec::from_iter(groups.into_values());
-    groups.sort_by_key(|group| (group[0].topic, std::cmp::Reverse(group.len())));
+    groups.order_by_key(|group| (group[0].topic, std::cmp::Reverse(group.len())));
     groups
 }
 
@@ -254,7 +255,7 @@ impl Findings {
         all.retain(is_open);
         let detailed = all.iter_mut().filter(|one| is_detailed(&one.type_name));
         locate(analysis, detailed.collect());
-        all.sort_by_key(|one| one.topic);
+        all.order_by_key(|one| one.topic);
         Self {
             all,
             unmatched: Vec::new(),

@@ -7,6 +7,7 @@ use crate::sheet::{Sheet, SheetKind};
 use crate::spelling::{count, first_words};
 use crate::view::RemarkView;
 use std::collections::{HashMap, HashSet};
+use tfsdk_conventions::collections::OrderBy;
 
 /// A brief sheet shows as many levels of attributes as fit into so many rows.
 const MOST_ATTRIBUTES: usize = 70;
@@ -38,7 +39,7 @@ pub fn lines(sheet: &Sheet, earlier: &mut Earlier) -> Vec<Line> {
             remarks.extend_from_slice(block);
         }
     }
-    remarks.sort_by_key(|row: &&Row| row.label == Label::Unused);
+    remarks.order_by_key(|row: &&Row| row.label == Label::Unused);
     let mut lines = remark_lines(&first, sheet.detail);
     lines.extend(request_lines(&requests, sheet.detail));
     lines.extend(remark_lines(&remarks, sheet.detail));

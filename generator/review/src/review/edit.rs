@@ -9,6 +9,7 @@ use crate::spelling::first_words;
 use gen_lower::report::Analysis;
 use gen_model::model::Provider;
 use std::collections::{BTreeMap, BTreeSet};
+use tfsdk_conventions::collections::IntoMap;
 
 /// The most sheets whose fine print is looked up. A brief report shows fewer.
 const MOST_SHORTENED: usize = 5;
@@ -102,7 +103,7 @@ impl Verdict {
         let groups = groups.into_values();
         self.changes = groups
             .map(|(names, changes)| (first_words(names, MOST_NAMES), changes))
-            .collect();
+            .into_map();
         self.changed = self.changes.keys().cloned().collect();
     }
 }

@@ -5,6 +5,7 @@ use super::{BODY, Family, Input, Operation, PATH};
 use gen_model::naming::Verb;
 use std::collections::BTreeSet;
 use tfsdk_conventions::Template;
+use tfsdk_conventions::collections::OrderBy;
 
 impl Family {
     /// Finds the create's input whose value `input` repeats: the path parameter at the same position, or else an input
@@ -51,7 +52,7 @@ impl Family {
         let mut needed = unsupplied.clone();
         needed.retain(|one| !one.is_in(BODY) || !Self::has_fields(operation));
         all.retain(|one| needed.iter().all(|other| other.steps == one.steps));
-        all.sort_by_key(|one| {
+        all.order_by_key(|one| {
             let is_named = self.may_name_key(&one.name);
             (
                 !one.is_in(PATH),

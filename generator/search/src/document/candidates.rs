@@ -9,6 +9,7 @@ use crate::tree;
 use gen_input::openapi::Method;
 use gen_model::naming::Verb;
 use tfsdk_conventions::Template;
+use tfsdk_conventions::collections::OrderBy;
 
 /// An operation with an unknown verb may be an update only if it takes this many of the create's arguments besides a key.
 const MIN_SHARED_ARGUMENTS: usize = 3;
@@ -29,7 +30,7 @@ impl Family {
             unwraps_rows: false,
         };
         let mut near = near.to_vec();
-        near.sort_by_key(|one| one.path.len());
+        near.order_by_key(|one| one.path.len());
         Self {
             reads: family.reads_among(&near),
             updates: family.updates_among(&near),

@@ -2,6 +2,7 @@
 
 use super::Operation;
 use gen_model::naming;
+use tfsdk_conventions::collections::OrderBy;
 use tfsdk_conventions::id;
 
 /// The candidate operations for each lifecycle step of one resource type, the likeliest first.
@@ -80,7 +81,7 @@ impl Family {
     /// Lets the operations with these indexes be tried first, and be kept if they work.
     pub fn prefer(&mut self, indexes: Vec<usize>) {
         for all in [&mut self.reads, &mut self.updates, &mut self.deletes] {
-            all.sort_by_key(|one| !indexes.contains(&one.index));
+            all.order_by_key(|one| !indexes.contains(&one.index));
         }
         self.preferred = indexes;
     }

@@ -7,6 +7,7 @@ use super::{Input, Operation, PATH, input};
 use gen_input::openapi::{self, Api, Method};
 use gen_model::naming::Verb;
 use std::collections::{BTreeMap, BTreeSet};
+use tfsdk_conventions::collections::OrderBy;
 use tfsdk_conventions::fold;
 
 /// Groups each create with its candidate reads, updates and deletes, among the indexes that pass `is_allowed`.
@@ -128,7 +129,7 @@ fn unknown_create<'a>(
         .iter()
         .filter(|one| topic(one) != *own && takes_new_object(one, own));
     let mut sized = Vec::from_iter(candidates.filter_map(|one| Some((size(one)?, *one))));
-    sized.sort_by_key(|(size, _)| *size);
+    sized.order_by_key(|(size, _)| *size);
     let (most, best) = sized.pop()?;
     sized.iter().all(|(size, _)| *size < most).then_some(best)
 }

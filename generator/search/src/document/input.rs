@@ -8,6 +8,7 @@ use serde_json::Value as Json;
 use std::collections::BTreeMap;
 use std::rc::Rc;
 use std::sync::Arc;
+use tfsdk_conventions::collections::OrderBy;
 use tfsdk_conventions::fold;
 
 /// The member of a request that has its path parameters.
@@ -160,7 +161,7 @@ fn add(api: &Api, schema: &Schema, field: Field, all: &mut Vec<Input>) {
         _ => return all.push(leaf(schema, field)),
     };
     let mut children = Vec::from_iter(children.into_iter().map(|one| (one.schema(api), one)));
-    children.sort_by_key(|(schema, _)| !schema.properties().is_empty());
+    children.order_by_key(|(schema, _)| !schema.properties().is_empty());
     for (schema, child) in children {
         add(api, &schema, child, all);
     }

@@ -16,6 +16,7 @@ use crate::tree::{self, FIRST, Steps};
 use serde_json::Value as Json;
 use std::cmp::Reverse;
 use std::collections::HashSet;
+use tfsdk_conventions::collections::OrderBy;
 use tfsdk_conventions::fold;
 
 /// A test object that the server has created, with its recorded requests.
@@ -228,7 +229,7 @@ impl<'a> TestObject<'a> {
             one.shown + usize::from(one.call.key().is_some_and(|key| self.is_tracer(&key.value)))
         };
         let most = all.iter().map(shown).max().unwrap_or(0);
-        all.sort_by_key(|one| {
+        all.order_by_key(|one| {
             (
                 2 * shown(one) < most,
                 one.call.key.is_none(),

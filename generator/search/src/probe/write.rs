@@ -10,6 +10,7 @@ use crate::observe::{DeleteResult, Reading, TestObject, is_distinct};
 use crate::tree::{self, Steps};
 use serde_json::Value as Json;
 use std::time::Duration;
+use tfsdk_conventions::collections::OrderBy;
 use tfsdk_conventions::fold;
 
 /// How long a read may take to show an accepted update, and a delete.
@@ -96,7 +97,7 @@ impl<S: Server> Prober<'_, S> {
             _ => is_read(key) || self.family.names_id(&fold(&key.name)),
         });
         keys.retain(|key| subject.is_safe(input, key));
-        keys.sort_by_key(|key| (!subject.is_named_like(input, key), !is_read(key)));
+        keys.order_by_key(|key| (!subject.is_named_like(input, key), !is_read(key)));
         let proven = |key: Key| {
             let shows = |one: &&Reading| subject.path_of(&key.value, one.found.object).is_some();
             let reading = (readings.iter().find(|one| found_by(one, &key)))

@@ -6,6 +6,7 @@ use gen_input::openapi::Api;
 use serde_json::Value as Json;
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
+use tfsdk_conventions::collections::OrderBy;
 use tfsdk_conventions::{envelope, fold};
 
 /// The property that stores the create's last path parameter, unless the body has a property named like that parameter.
@@ -38,7 +39,7 @@ impl Layout {
         let sent = BTreeSet::from_iter(family.create.body().map(name));
         let (mut values, mut placed) = (Vec::<Input>::new(), BTreeSet::new());
         let mut nearest = Vec::from_iter(&all);
-        nearest.sort_by_key(|one| distance(one.parent(), &place));
+        nearest.order_by_key(|one| distance(one.parent(), &place));
         for one in nearest {
             let is_sent = sent.contains(&name(one));
             let is_own = is_sent && !family.names_id(&one.name)

@@ -15,6 +15,7 @@ use serde_json::{Value as Json, json};
 use std::collections::BTreeMap;
 use std::task::{Context, Poll, Waker};
 use std::time::Duration;
+use tfsdk_conventions::collections::{IntoMap, OrderBy};
 use tfsdk_conventions::fold;
 
 /// The first generated key, large enough to differ from every other value.
@@ -37,7 +38,7 @@ pub fn rehearse(api: &Api, family: &Family) -> Option<Structure> {
         .map(|one| (one.index, Layout::of(api, family, one)));
     let mut server = SimulatedServer {
         family,
-        layouts: layouts.collect(),
+        layouts: layouts.into_map(),
         has_location: api.operations[family.create.index]
             .responses
             .iter()
@@ -89,7 +90,7 @@ impl SimulatedServer<'_> {
     fn assigned(&self) -> Vec<&String> {
         let reads = self.family.reads.iter().chain([&self.family.create]);
         let mut all = Vec::from_iter(reads.flat_map(|one| &self.layouts[&one.index].keys));
-        all.sort_by_key(|name| !self.family.names_id(name));
+        all.order_by_key(|name| !self.family.names_id(name));
         all
     }
 

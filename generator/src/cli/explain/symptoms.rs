@@ -8,6 +8,7 @@ use crate::mapping::KeyHelp;
 use serde::Serialize;
 use std::collections::BTreeSet;
 use std::fmt;
+use tfsdk_conventions::collections::OrderBy;
 
 const MOST_FIXES: usize = 4;
 const MOST_RECIPES: usize = 3;
@@ -83,7 +84,7 @@ fn fitting(words: &BTreeSet<String>, passages: Vec<Passage>) -> Vec<Passage> {
     let least = scores.iter().copied().fold(0.0, f64::max) * LEAST_SHARE;
     let mut ranked = Vec::from_iter(scores.into_iter().zip(passages));
     ranked.retain(|(score, _)| *score > least);
-    ranked.sort_by(|(one, _), (other, _)| other.total_cmp(one));
+    ranked.order_by(|(one, _), (other, _)| other.total_cmp(one));
     ranked.into_iter().map(|(_, one)| one).collect()
 }
 

@@ -9,6 +9,7 @@
 //! An edge that passes a column takes a *lane* there, so it crosses no node. All edges of one left node share their lanes.
 
 use std::collections::{BTreeMap, BTreeSet};
+use tfsdk_conventions::collections::OrderBy;
 
 /// The heights that a node and a lane take, with the space around them.
 pub const NODE_PITCH: usize = 38;
@@ -51,7 +52,7 @@ pub fn components<'a>(graph: &Graph<'a>) -> Vec<Graph<'a>> {
         }
         components.push(component);
     }
-    components.sort_by_key(|component| std::cmp::Reverse(component.len()));
+    components.order_by_key(|component| std::cmp::Reverse(component.len()));
     components
 }
 

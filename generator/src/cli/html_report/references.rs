@@ -8,6 +8,7 @@ use crate::model::Provider;
 use crate::render::report::{Html, View};
 use serde::Serialize;
 use std::collections::BTreeMap;
+use tfsdk_conventions::collections::{IntoMap, OrderBy};
 
 const NODE_HEIGHT: usize = NODE_PITCH - 10;
 const COLUMN_GAP: usize = 64;
@@ -64,7 +65,7 @@ pub fn view(model: &Provider, subjects: &[Subject<'_>]) -> ReferencesView {
         .iter()
         .filter(|subject| subject.status.is_resource())
         .map(|subject| (subject.status.address.as_str(), subject))
-        .collect();
+        .into_map();
     let mut graph = Graph::new();
     for &address in resources.keys() {
         let references = model.references_of(address);
@@ -116,7 +117,7 @@ impl<'a> Drawing<'a> {
     fn picture(&self) -> Picture {
         let mut addresses: Vec<&str> = self.graph.keys().copied().collect();
         // The keyboard then goes through the picture as a reader does.
-        addresses.sort_by_key(|&address| {
+        addresses.order_by_key(|&address| {
             let slot = self.layout.slot(address);
             (slot.column, self.layout.centre(slot))
         });

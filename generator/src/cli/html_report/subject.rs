@@ -9,6 +9,7 @@ use crate::report::Analysis;
 use gen_live::{Evidence, Failures, RecordedVerdict, Summary, Waiver};
 use gen_review::{Sheet, SheetKind, SheetView, State};
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
+use tfsdk_conventions::collections::IntoMap;
 
 /// The name and the address of the provider block. A type's address has an underscore, so it cannot be this.
 const PROVIDER: &str = "provider";
@@ -29,8 +30,10 @@ pub fn all<'a>(
     sheets: &[Sheet],
     failures: &'a Failures,
 ) -> Vec<Subject<'a>> {
-    let sheets: BTreeMap<&str, &Sheet> =
-        sheets.iter().map(|sheet| (address(sheet), sheet)).collect();
+    let sheets: BTreeMap<&str, &Sheet> = sheets
+        .iter()
+        .map(|sheet| (address(sheet), sheet))
+        .into_map();
     let block = TypeStatus {
         name: PROVIDER.to_owned(),
         address: PROVIDER.to_owned(),

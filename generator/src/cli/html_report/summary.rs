@@ -8,6 +8,7 @@ use crate::render::report::{Html, View};
 use gen_review::SheetKind;
 use serde::Serialize;
 use std::cmp::Reverse;
+use tfsdk_conventions::collections::OrderBy;
 
 /// More names do not fit beside a concern's title.
 const MOST_PREVIEWED: usize = 4;
@@ -97,7 +98,7 @@ pub fn view(subjects: &[Subject<'_>], is_ready: bool) -> SummaryView {
     ];
     groups.retain(|group| !group.concerns.is_empty());
     let mut worst_first: Vec<&Subject<'_>> = subjects.iter().collect();
-    worst_first.sort_by_key(|subject| (!subject.status.is_resource(), Reverse(subject.tone())));
+    worst_first.order_by_key(|subject| (!subject.status.is_resource(), Reverse(subject.tone())));
     let worst = subjects.iter().map(Subject::tone).max();
     SummaryView {
         tone: match worst {

@@ -12,6 +12,7 @@ use hcl_edit::structure::{Attribute, Block, Body};
 use std::fs;
 use std::ops::Range;
 use std::path::{Path, PathBuf};
+use tfsdk_conventions::collections::OrderBy;
 
 /// The first line that earlier releases of `gen` wrote, when they replaced the whole file.
 const FORMER_HEADER: &str = "# Written by `gen install`, which replaces this file.";
@@ -161,7 +162,7 @@ impl Requirements {
                 )]
             }
         };
-        edits.sort_by_key(|(place, _)| std::cmp::Reverse(place.start));
+        edits.order_by_key(|(place, _)| std::cmp::Reverse(place.start));
         let line_end = if text.contains("\r\n") { "\r\n" } else { "\n" };
         for (place, new) in edits {
             text.replace_range(place, &new.replace('\n', line_end));

@@ -3,6 +3,7 @@
 use crate::diagnostic::brief;
 use crate::model::{Provider, Skipped};
 use crate::view::plain;
+use tfsdk_conventions::collections::OrderBy;
 
 /// How many writes explain a provider without resources.
 const MOST_WRITES: usize = 3;
@@ -100,7 +101,7 @@ impl<'a> Unused<'a> {
         if writes.is_empty() {
             return self.without_unused_writes();
         }
-        writes.sort_by_key(|one| !one.subject.starts_with("POST "));
+        writes.order_by_key(|one| !one.subject.starts_with("POST "));
         let mut lines = vec![
             "No resources: a resource needs a create and a read of the same object.".to_owned(),
         ];

@@ -8,6 +8,7 @@ use crate::diagnostic::harmless;
 use crate::files::Problem;
 use crate::report::one_line;
 use serde_json::{Value as Json, json};
+use tfsdk_conventions::collections::IntoMap;
 use tfsdk_conventions::suggestion::Suggestion;
 
 /// How many names a message lists.
@@ -54,7 +55,7 @@ pub fn check(status: &Status, input: &InputArguments) -> Result<(), Problem> {
 pub fn json(status: &Status) -> Json {
     let waived: serde_json::Map<String, Json> = waivers(status)
         .map(|(address, reason)| (address.to_owned(), reason.into()))
-        .collect();
+        .into_map();
     json!({
         "unreviewed": addresses(status, TypeStatus::is_unreviewed),
         "unproven": addresses(status, TypeStatus::is_unproven),

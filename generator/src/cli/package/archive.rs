@@ -5,6 +5,7 @@ use base64::engine::general_purpose::STANDARD;
 use ring::digest::{SHA256, digest};
 use std::collections::BTreeMap;
 use std::io::{self, Cursor, Read as _, Write as _};
+use tfsdk_conventions::collections::IntoMap;
 use zip::write::SimpleFileOptions;
 use zip::{CompressionMethod, DateTime, ZipArchive, ZipWriter};
 
@@ -76,7 +77,7 @@ pub fn parse_checksums(list: &str) -> BTreeMap<String, String> {
             checksum.to_lowercase(),
         )
     };
-    entries.map(entry).collect()
+    entries.map(entry).into_map()
 }
 
 /// It has no entries for folders, which would change the `h1` of the zip but not of the unpacked package.

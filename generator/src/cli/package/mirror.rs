@@ -11,6 +11,7 @@ use serde_json::{Map, Value as Json, json};
 use std::collections::BTreeMap;
 use std::path::Path;
 use std::{fs, io};
+use tfsdk_conventions::collections::IntoMap;
 
 pub const FOLDER: &str = "mirror";
 
@@ -71,7 +72,7 @@ fn versions(folder: &Path) -> Map<String, Json> {
     let versions = names.filter_map(|name| Version::parse(name.strip_suffix(".json")?).ok());
     versions
         .map(|version| (version.to_string(), json!({})))
-        .collect()
+        .into_map()
 }
 
 fn write(path: &Path, content: &Json) -> io::Result<()> {

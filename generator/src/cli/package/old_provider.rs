@@ -10,6 +10,7 @@ use crate::model::{Beside, PinnedFile};
 use gen_runtime::PREFIX;
 use gen_runtime::model_file::MODEL;
 use std::path::Path;
+use tfsdk_conventions::collections::IntoMap;
 
 const CORRECT: &str = "correct `provider.beside.platforms` in the mapping";
 
@@ -57,7 +58,7 @@ pub fn files(old: &Beside, platform: &str) -> Result<Files, Problem> {
     Ok(files
         .into_iter()
         .map(|(name, entry)| (path(&name), entry))
-        .collect())
+        .into_map())
 }
 
 fn is_companion(name: &str) -> bool {

@@ -13,6 +13,7 @@ use crate::source::Sources;
 use crate::view::Sdk;
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
+use tfsdk_conventions::collections::IntoMap;
 
 pub const FOLDER: &str = "docs";
 
@@ -33,7 +34,7 @@ pub fn render(model: &Provider, root: &Path, input: &InputArguments) -> Result<P
     let page = |(path, text): (&str, &str)| {
         Some((path.strip_prefix("docs/")?.to_owned(), text.to_owned()))
     };
-    Ok(files.iter().filter_map(page).collect())
+    Ok(files.iter().filter_map(page).into_map())
 }
 
 /// Omits the `guides` that the author has written in `docs`.

@@ -14,6 +14,7 @@ use gen_live::{RecordedVerdict, Summary};
 use gen_review::{Risks, State, Table};
 use serde::Serialize;
 use std::collections::{BTreeMap, BTreeSet};
+use tfsdk_conventions::collections::{IntoMap, OrderBy};
 
 /// The words of one row. A cell is empty if there is nothing to report.
 #[derive(Debug, Serialize)]
@@ -45,9 +46,9 @@ impl Status {
     /// The types that have failed come first, then those of `risks` in their order.
     pub fn ranked(&self, risks: &[Risks]) -> Vec<&TypeStatus> {
         let names = risks.iter().map(|risks| risks.type_name.as_str());
-        let ranks: BTreeMap<&str, usize> = names.zip(0..).collect();
+        let ranks: BTreeMap<&str, usize> = names.zip(0..).into_map();
         let mut types: Vec<&TypeStatus> = self.types.iter().collect();
-        types.sort_by_key(|status| {
+        types.order_by_key(|status| {
             let rank = ranks.get(status.address.as_str()).copied();
             (!status.has_failed(), rank.unwrap_or(usize::MAX))
         });

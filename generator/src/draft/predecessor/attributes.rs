@@ -8,6 +8,7 @@ use crate::model::{Attribute, Presence};
 use crate::provider_schema::{Member, Syntax, Type};
 use crate::source::quote::flow;
 use std::collections::{BTreeMap, BTreeSet};
+use tfsdk_conventions::collections::OrderBy;
 
 pub struct Writer<'a> {
     pub attributes: &'a mut Node,
@@ -45,7 +46,7 @@ impl Writer<'_> {
     /// Writes the entries for one object: its pairs, `ignore` for new attributes, and a commented `extra` for old ones.
     pub fn object(&mut self, mut pairing: Pairing<'_>, at: &Prefixes) {
         let guesses = pairing.take_guesses();
-        pairing.pairs.sort_by_key(|pair| pair.name);
+        pairing.pairs.order_by_key(|pair| pair.name);
         for pair in &pairing.pairs {
             self.paired(pair, at);
         }

@@ -7,6 +7,7 @@ use crate::draft::Draft;
 use crate::provider_schema::{ProviderSchema, Type};
 use crate::report::Analysis;
 use std::collections::BTreeMap;
+use tfsdk_conventions::collections::IntoMap;
 
 impl Draft {
     /// Comments out every `takes_over` of the finished draft, so that the old provider still serves all its types.
@@ -54,13 +55,13 @@ pub(crate) fn resembling(old: &ProviderSchema, analysis: &Analysis) -> BTreeMap<
     let sources =
         sources.map(|(name, one)| (name.as_str(), Profile::of_data_source(name, one, analysis)));
     let kinds = [
-        ("", &old.resources, resources.collect()),
-        ("data.", &old.data_sources, sources.collect()),
+        ("", &old.resources, resources.into_map()),
+        ("data.", &old.data_sources, sources.into_map()),
     ];
     let matches = kinds.into_iter().flat_map(|(prefix, types, profiles)| {
         let all = types::match_all(old, types, &profiles).into_iter();
         all.filter(|(_, found)| found.certainty != Certainty::Doubtful)
             .map(move |(name, found)| (format!("{prefix}{name}"), found.name.to_owned()))
     });
-    matches.collect()
+    matches.into_map()
 }

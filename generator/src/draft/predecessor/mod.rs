@@ -23,6 +23,7 @@ use crate::naming;
 use crate::provider_schema::{self, ProviderSchema, TypeSchema};
 use crate::report::Analysis;
 use std::collections::BTreeSet;
+use tfsdk_conventions::collections::{IntoMap, OrderBy};
 
 impl Draft {
     /// Starts a draft under which every resource that might match one of `old` is inferred.
@@ -119,7 +120,7 @@ impl<'a> Importer<'a> {
         let selectable = inferred.iter().filter(|(_, one)| !one.at.is_empty());
         let profiles = selectable
             .map(|(name, one)| (name.as_str(), Profile::of_resource(name, one, analysis)));
-        let matches = types::match_all(old, &old.resources, &profiles.collect());
+        let matches = types::match_all(old, &old.resources, &profiles.into_map());
         self.draft.root.entry("resources").introduce(
             "A commented `extra` line is an old argument that the document lacks. Uncommented, it is accepted but has \
              no effect; give it a `default` if it had one.",
@@ -136,8 +137,8 @@ impl<'a> Importer<'a> {
         }
         // If several entries match one inferred resource, the best gets `at`. An entry with the inferred name would
         // select it even without `at`, so it comes first.
-        likely.sort_by(|(_, one), (_, other)| other.score.total_cmp(&one.score));
-        likely.sort_by_key(|(type_name, found)| **type_name != found.name);
+        likely.order_by(|(_, one), (_, other)| other.score.total_cmp(&one.score));
+        likely.order_by_key(|(type_name, found)| **type_name != found.name);
         let mut selected = BTreeSet::new();
         for (type_name, found) in likely {
             self.resource(type_name, found, !selected.insert(found.name));
@@ -225,7 +226,7 @@ impl<'a> Importer<'a> {
         let profiles = inferred
             .iter()
             .map(|(name, one)| (name.as_str(), Profile::of_data_source(name, one, analysis)));
-        let mut matches = types::match_all(old, &old.data_sources, &profiles.collect());
+        let mut matches = types::match_all(old, &old.data_sources, &profiles.into_map());
         // Many operations return the same objects, so their attributes prove little.
         for found in matches.values_mut() {
             found.certainty = match found.certainty {

@@ -6,6 +6,7 @@ use super::words::{self, Likeness, Name};
 use crate::model::{Attribute, AttributeMap, Kind, Presence};
 use crate::provider_schema::{self, Member, Members};
 use tfsdk_conventions::PropertyPath;
+use tfsdk_conventions::collections::OrderBy;
 use tfsdk_conventions::id;
 
 /// How deep inside other objects a flattened attribute is looked for.
@@ -258,7 +259,7 @@ impl<'a> Pairing<'a> {
     }
 
     fn take_best(&mut self, mut rated: Vec<(u32, Pair<'a>)>) {
-        rated.sort_by_key(|(points, _)| std::cmp::Reverse(*points));
+        rated.order_by_key(|(points, _)| std::cmp::Reverse(*points));
         for (_, pair) in rated {
             let clashes = |other: &Pair<'_>| {
                 other.name == pair.name

@@ -12,6 +12,7 @@ use crate::provider_schema::{self, Member, Members, Syntax, TypeSchema};
 use crate::report::Analysis;
 use crate::source::quote::flow;
 use std::collections::{BTreeMap, BTreeSet};
+use tfsdk_conventions::collections::IntoMap;
 
 /// terraform-plugin-sdk's default. The schema does not show a resource's own.
 const TIMEOUT: &str = "20m";
@@ -80,7 +81,7 @@ impl<'a> Successor<'a> {
             identifying: parameters
                 .into_iter()
                 .map(|one| (one.address, one.default))
-                .collect(),
+                .into_map(),
             outcome: Outcome::default(),
         };
         writer.object(pairing, &Prefixes::default());

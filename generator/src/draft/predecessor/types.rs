@@ -7,6 +7,7 @@ use crate::provider_schema::{self, Members, ProviderSchema, Types};
 use crate::report::Analysis;
 use crate::{infer, naming};
 use std::collections::{BTreeMap, BTreeSet};
+use tfsdk_conventions::collections::{IntoMap, OrderBy};
 
 /// Below this score a type is not even suggested.
 const PLAUSIBLE: f64 = 0.4;
@@ -399,7 +400,7 @@ pub fn match_all<'a, 'o>(
                 },
             ))
         });
-    matches.collect()
+    matches.into_map()
 }
 
 /// The plausible types, the best first.
@@ -413,6 +414,6 @@ fn rank<'a>(
         .filter(|(_, one)| !one.attributes.is_disjoint(&old.attributes));
     let all = related.map(|(name, one)| (*name, scorer.fit(old, one)));
     let mut all: Vec<_> = all.filter(|(_, fit)| fit.score >= PLAUSIBLE).collect();
-    all.sort_by(|(_, one), (_, other)| other.score.total_cmp(&one.score));
+    all.order_by(|(_, one), (_, other)| other.score.total_cmp(&one.score));
     all
 }

@@ -12,6 +12,7 @@ use crate::source::Position;
 use crate::source::quote::scalar;
 use crate::{infer, naming};
 use std::collections::{BTreeMap, BTreeSet};
+use tfsdk_conventions::collections::{IntoMap, OrderBy};
 
 type Call<'a> = (&'a Method<'a>, &'a Operation);
 type Steps<'a> = BTreeMap<&'static str, Call<'a>>;
@@ -219,7 +220,7 @@ impl<'a> Importer<'a> {
         if let Some(resource) = inferred {
             entry.entry("at").text(&resource.at);
         }
-        let found: BTreeMap<_, _> = inferred.into_iter().flat_map(operations).collect();
+        let found: BTreeMap<_, _> = inferred.into_iter().flat_map(operations).into_map();
         for step in STEPS {
             let Some(call) = steps.get(step) else {
                 continue;
@@ -377,13 +378,13 @@ fn stated_role<'a>(method: &Method<'a>) -> Option<&'a str> {
 
 fn named_steps<'a>(calls: &[Call<'a>]) -> Steps<'a> {
     let mut calls = calls.to_vec();
-    calls.sort_by_key(|(method, _)| stated_role(method).is_none());
+    calls.order_by_key(|(method, _)| stated_role(method).is_none());
     let fills = |step, method: &Method<'_>| match role(method) {
         Some("upsert") => step == "create" || step == "update",
         role => role == Some(step),
     };
     let first = |step| Some((step, *calls.iter().find(|(method, _)| fills(step, method))?));
-    STEPS.into_iter().filter_map(first).collect()
+    STEPS.into_iter().filter_map(first).into_map()
 }
 
 /// Writes `operation` into `entry`: as one line, or under `call` if it has `settings` or may get `attributes`.

@@ -8,6 +8,7 @@ use crate::store::{Entry, Store};
 use crate::{codec, pointer};
 use serde_json::{Map, Value, json};
 use std::cmp::Reverse;
+use tfsdk_conventions::collections::OrderBy;
 
 /// The steps of the request's operation, the best fit first.
 pub fn exchanges<'a>(
@@ -107,7 +108,7 @@ impl Exchange<'_> {
     pub(super) fn find_all(&self, store: &Store) -> Vec<String> {
         let mut all = Vec::from_iter(store.objects.iter());
         all.retain(|(_, entry)| self.owns(entry) && self.addresses(entry));
-        all.sort_by_key(|(_, entry)| entry.serial);
+        all.order_by_key(|(_, entry)| entry.serial);
         all.into_iter().map(|(key, _)| key.clone()).collect()
     }
 

@@ -11,6 +11,7 @@ use crate::store::{Entry, Store};
 use crate::task::{self, Written};
 use crate::{codec, etag, page, pointer};
 use serde_json::{Value, json};
+use tfsdk_conventions::collections::OrderBy;
 use tfsdk_conventions::placeholder;
 
 /// Adds the elements of `lists` to the response of a read that returns their parent.
@@ -118,7 +119,7 @@ impl<'a> Exchange<'a> {
         let mut keys = store.children(&self.request.path);
         keys.retain(|key| store.objects[key].described_by.is_empty());
         keys.extend(lists.iter().flat_map(|list| list.find_all(store)));
-        keys.sort_by_key(|key| (store.objects[key].serial, key.clone()));
+        keys.order_by_key(|key| (store.objects[key].serial, key.clone()));
         keys.dedup();
         let mut entries = Vec::from_iter(keys.iter().filter_map(|key| store.read(key)));
         page::filter(self.request, &mut entries, |name| self.has_parameter(name));

@@ -62,7 +62,7 @@ use std::sync::Arc;
 use std::sync::atomic::AtomicU64;
 use std::time::Instant;
 use tfsdk::Context;
-use tfsdk::collect::IntoMap as _;
+use tfsdk_conventions::collections::IntoMap;
 use tokio::sync::OnceCell;
 
 /// The client's configuration. An `Err` explains a value that was invalid or unknown when the provider was configured.

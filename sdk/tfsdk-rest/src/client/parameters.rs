@@ -7,7 +7,7 @@ use crate::failure::Failure;
 use crate::value::{declared, typed};
 use std::collections::BTreeMap;
 use tfsdk::Value;
-use tfsdk::collect::IntoMap as _;
+use tfsdk_conventions::collections::IntoMap;
 
 /// Pairs of an attribute and the provider argument that supplies its default.
 pub(crate) type FromProvider = &'static [(&'static str, &'static str)];

@@ -5,8 +5,8 @@ use crate::private_state::Record;
 use crate::schema::plain_type;
 use crate::wire::request::{self, Phase, parameter_attribute};
 use tfsdk::Value;
-use tfsdk::collect::IntoMap as _;
 use tfsdk::value::json::{Json, Members, from_json, to_json};
+use tfsdk_conventions::collections::IntoMap;
 
 /// The values of `known` that are needed later.
 pub(super) fn record(declaration: &declaration::Ephemeral, known: &Value) -> Record {

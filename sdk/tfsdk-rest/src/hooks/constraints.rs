@@ -11,6 +11,7 @@ use crate::declaration::{Attribute, Constraint, Kind, Resource};
 use crate::value::{configured, member, places};
 use std::collections::{BTreeMap, BTreeSet};
 use tfsdk::{AttributePath, Diagnostics, Value};
+use tfsdk_conventions::collections::IntoMap;
 
 #[derive(Clone)]
 #[cfg_attr(not(feature = "jq"), allow(dead_code))]
@@ -95,7 +96,7 @@ fn violations(
         Outcome::Violated(detail) => Some((path, detail)),
         Outcome::Allowed | Outcome::Undecided => None,
     });
-    violations.collect()
+    violations.into_map()
 }
 
 fn report(

@@ -5,6 +5,7 @@ use crate::declaration::Attribute;
 use crate::failure::Failure;
 use crate::wire::request::{Content, Decision};
 use tfsdk::Value;
+use tfsdk_conventions::collections::IntoMap;
 
 pub(super) const PLAN: &str = "$plan";
 pub(super) const PRIOR: &str = "$prior";
@@ -189,7 +190,7 @@ fn narrowed(object: &Value, paths: &[Vec<String>]) -> Value {
     let read = attributes.iter().filter(|(name, _)| names.contains(name));
     Value::Object(
         read.map(|(name, value)| (name.clone(), value.clone()))
-            .collect(),
+            .into_map(),
     )
 }
 

@@ -14,8 +14,8 @@ use crate::value::digest;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use tfsdk::PrivateState;
-use tfsdk::collect::IntoMap as _;
 use tfsdk::value::json::Json;
+use tfsdk_conventions::collections::IntoMap;
 
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(crate) struct Record {

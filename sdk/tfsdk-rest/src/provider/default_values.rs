@@ -10,6 +10,7 @@ use std::borrow::Cow;
 use std::collections::BTreeMap;
 use tfsdk::schema::{Attribute, AttributeKind, NestingMode, Presence};
 use tfsdk::{Type, Value};
+use tfsdk_conventions::collections::IntoMap;
 use tfsdk_conventions::default_values::{
     IGNORED_KEYS, IGNORED_PREFIXES, default_description, default_name, ignore_description,
     ignore_name, ignore_variable,
@@ -62,7 +63,7 @@ fn ignoring(provider: &Provider, name: &str) -> Attribute {
             strings("Keys that start with one of these are ignored."),
         ),
     ];
-    let kind = AttributeKind::Nested(NestingMode::Single, members.into_iter().collect());
+    let kind = AttributeKind::Nested(NestingMode::Single, members.into_map());
     Attribute::new(kind, Presence::Optional).description(ignore_description(provider.name, name))
 }
 
@@ -86,7 +87,7 @@ pub(super) fn ignored(
         ),
     };
     let addresses = defaulted(provider).into_keys();
-    addresses.map(|name| (name, value(name))).collect()
+    addresses.map(|name| (name, value(name))).into_map()
 }
 
 /// The configured defaults, by the address of the resources' attribute. Null entries are dropped.
@@ -97,5 +98,5 @@ pub(super) fn configured(provider: &Provider, config: &Value) -> BTreeMap<&'stat
         other => other.unwrap_or_default(),
     };
     let addresses = defaulted(provider).into_keys();
-    addresses.map(|name| (name, value(name))).collect()
+    addresses.map(|name| (name, value(name))).into_map()
 }

@@ -36,6 +36,7 @@ use tfsdk::provider::{ConfigureRequest, Provider, ValidateProviderRequest};
 use tfsdk::resource::ResourceType;
 use tfsdk::schema::{Attribute, AttributeKind, Block, Presence, Schema};
 use tfsdk::{AttributePath, Diagnostics, Type, Value};
+use tfsdk_conventions::collections::IntoMap;
 use tfsdk_conventions::control::{self, Control};
 
 const INVALID_CONFIG: &str = "Invalid provider configuration";
@@ -135,7 +136,7 @@ impl RestProvider {
         let addresses = addresses(self.declaration).into_iter();
         let mut attributes: BTreeMap<_, _> = addresses
             .map(|(name, text)| (Cow::Borrowed(name), optional_text(text, Hidden::No)))
-            .collect();
+            .into_map();
         for (name, attribute) in credentials::attributes(self.declaration) {
             attributes.entry(Cow::Borrowed(name)).or_insert(attribute);
         }

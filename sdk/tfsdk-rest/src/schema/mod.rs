@@ -17,9 +17,9 @@ use std::borrow::Cow;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 use tfsdk::Type;
-use tfsdk::collect::IntoMap as _;
 use tfsdk::schema::validators;
 use tfsdk::schema::{self, AttributeKind, Block, DefaultValue, NestingMode, PlanRule, Schema};
+use tfsdk_conventions::collections::IntoMap;
 use tfsdk_conventions::twin;
 
 type Attributes = BTreeMap<Cow<'static, str>, schema::Attribute>;
@@ -112,7 +112,7 @@ fn attributes_within(declared: &'static [Attribute], sets: Sets, is_in_secret: b
         .filter(|attribute| attribute.is_shown())
         .filter(|attribute| sets == Sets::AsDeclared || attribute.returned && !attribute.write_only)
         .map(build)
-        .collect();
+        .into_map();
     if sets == Sets::AsDeclared {
         exactly_one_form(declared, &mut attributes);
     }

@@ -4,7 +4,7 @@ use super::{chosen, collection, member};
 use crate::declaration::{Attribute, Kind};
 use std::collections::BTreeMap;
 use tfsdk::Value;
-use tfsdk::collect::IntoMap as _;
+use tfsdk_conventions::collections::IntoMap;
 
 /// The attributes of `value` that the schema of a data source has, at every depth.
 pub(crate) fn computed_object(attributes: &[Attribute], value: &Value) -> BTreeMap<String, Value> {

@@ -9,6 +9,7 @@ use std::collections::{BTreeMap, HashMap};
 use std::iter::zip;
 use tfsdk::Value;
 use tfsdk::value::correlate;
+use tfsdk_conventions::collections::OrderBy;
 
 /// A scalar that occurs in more elements than this is ignored: it identifies none, and makes pairing quadratic.
 const MOST_SHARING: usize = 32;
@@ -215,7 +216,7 @@ fn by_similarity(left: &[Placed<'_>], right: &[Placed<'_>]) -> Vec<(usize, usize
         });
         pairs.extend(scores.into_iter().map(|(other, score)| (own, other, score)));
     }
-    pairs.sort_by_key(|(own, other, score)| (Reverse(*score), own.abs_diff(*other)));
+    pairs.order_by_key(|(own, other, score)| (Reverse(*score), own.abs_diff(*other)));
     Vec::from_iter(pairs.into_iter().map(|(own, other, _)| (own, other)))
 }
 

@@ -9,6 +9,7 @@ use crate::failure::Failure;
 use crate::value::{member, pointer};
 use tfsdk::Value;
 use tfsdk::value::json::Json;
+use tfsdk_conventions::collections::OrderBy;
 use tfsdk_conventions::placeholder;
 
 /// The only member of an object, or the only element of an array.
@@ -165,7 +166,7 @@ pub(super) fn name_members(
         }
     }
     // Rename inner members first, while the pointers to them are still valid.
-    members.sort_by_key(|(outer, _)| std::cmp::Reverse(outer.len()));
+    members.order_by_key(|(outer, _)| std::cmp::Reverse(outer.len()));
     for (outer, address) in members {
         if let Some(Json::Object(all)) = body.pointer_mut(&outer)
             && let Some(member) = all.shift_remove(&format!("{{{address}}}"))

@@ -7,6 +7,7 @@ use crate::rules::{Rule, Violation};
 use crate::value::Type;
 use std::collections::BTreeMap;
 use tfplugin6::proto::{self as wire, get_provider_schema, schema};
+use tfsdk_conventions::collections::IntoMap;
 
 /// All schemas of a provider.
 #[derive(Clone, Debug, Default)]
@@ -46,7 +47,7 @@ pub fn decode(response: &get_provider_schema::Response, found: &mut Vec<Violatio
         schemas
             .iter()
             .map(|(name, message)| (name.clone(), decode_schema(name, message, found)))
-            .collect()
+            .into_map()
     };
     let provider = match &response.provider {
         Some(message) => decode_schema("provider", message, found),
@@ -64,13 +65,13 @@ pub fn decode(response: &get_provider_schema::Response, found: &mut Vec<Violatio
     let functions = response.functions.iter();
     let functions =
         functions.map(|(name, message)| (name.clone(), function::decode(name, message, found)));
-    let functions = functions.collect();
+    let functions = functions.into_map();
     let actions = response.action_schemas.iter();
     let actions = actions.map(|(name, message)| {
         let schema = message.schema.clone().unwrap_or_default();
         (name.clone(), decode_schema(name, &schema, found))
     });
-    let actions = actions.collect();
+    let actions = actions.into_map();
     let capabilities = response.server_capabilities.unwrap_or_default();
     Schemas {
         provider,
@@ -95,7 +96,7 @@ pub fn decode_identities(
 ) -> BTreeMap<String, IdentitySchema> {
     let each = response.identity_schemas.iter();
     each.map(|(name, message)| (name.clone(), identity::decode(name, message, found)))
-        .collect()
+        .into_map()
 }
 
 fn decode_schema(name: &str, message: &wire::Schema, found: &mut Vec<Violation>) -> Schema {

@@ -4,6 +4,7 @@ use crate::rules::{Rule, Violation};
 use crate::value::Type;
 use std::collections::BTreeMap;
 use tfplugin6::proto as wire;
+use tfsdk_conventions::collections::IntoMap;
 
 /// The identity schema of a resource type.
 #[derive(Clone, Debug)]
@@ -27,7 +28,7 @@ impl IdentitySchema {
     /// The type of the object.
     pub fn ty(&self) -> Type {
         let members = self.attributes.iter();
-        Type::Object(members.map(|(n, a)| (n.clone(), a.ty.clone())).collect())
+        Type::Object(members.map(|(n, a)| (n.clone(), a.ty.clone())).into_map())
     }
 }
 

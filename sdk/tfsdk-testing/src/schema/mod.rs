@@ -14,6 +14,7 @@ pub use identity::{IdentityAttribute, IdentitySchema};
 
 use crate::value::{Type, Value};
 use std::collections::BTreeMap;
+use tfsdk_conventions::collections::IntoMap;
 
 /// A schema with its version.
 #[derive(Clone, Debug, Default)]
@@ -155,7 +156,7 @@ fn types(attributes: &BTreeMap<String, Attribute>) -> BTreeMap<String, Type> {
     attributes
         .iter()
         .map(|(n, a)| (n.clone(), a.ty()))
-        .collect()
+        .into_map()
 }
 
 impl Block {
@@ -188,6 +189,6 @@ impl Block {
             };
             (name.clone(), value)
         });
-        Value::Object(attributes.chain(blocks).collect())
+        Value::Object(attributes.chain(blocks).into_map())
     }
 }

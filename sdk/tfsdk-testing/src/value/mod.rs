@@ -21,6 +21,7 @@ use std::collections::BTreeMap;
 use std::fmt;
 use std::str::FromStr;
 use std::sync::LazyLock;
+use tfsdk_conventions::collections::IntoMap;
 use unicode_normalization::UnicodeNormalization as _;
 
 /// A value; its type comes from the schema.
@@ -123,7 +124,7 @@ impl Value {
         let member = |map: &BTreeMap<String, Value>| {
             map.iter()
                 .map(|(k, v)| (k.clone(), v.map_unknowns(replace)))
-                .collect()
+                .into_map()
         };
         match self {
             Self::Unknown(refinement) => replace(refinement),

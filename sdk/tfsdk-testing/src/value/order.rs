@@ -4,6 +4,7 @@ use super::Value;
 use bigdecimal::{BigDecimal, RoundingMode};
 use std::cmp::Ordering;
 use std::num::NonZeroU64;
+use tfsdk_conventions::collections::OrderBy;
 
 const TEN: NonZeroU64 = NonZeroU64::new(10).unwrap();
 
@@ -48,7 +49,7 @@ fn put(out: &mut String, value: &Value) {
         Value::List(items) => list(out, &mut items.iter(), ['[', ']']),
         Value::Set(items) => {
             let mut items: Vec<&Value> = items.iter().collect();
-            items.sort_by(|a, b| in_set(a, b));
+            items.order_by(|a, b| in_set(a, b));
             list(out, &mut items.into_iter(), ['[', ']']);
         }
         Value::Object(members) => list(out, &mut members.values(), ['<', '>']),

@@ -2,6 +2,7 @@
 
 use serde_json::{Value as Json, json};
 use std::collections::BTreeMap;
+use tfsdk_conventions::collections::IntoMap;
 
 /// The type of a value.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -79,7 +80,7 @@ impl Type {
             Self::Tuple(of) => json!(["tuple", of.iter().map(Self::to_json).collect::<Vec<_>>()]),
             Self::Object(of) => {
                 let members: serde_json::Map<_, _> =
-                    of.iter().map(|(n, t)| (n.clone(), t.to_json())).collect();
+                    of.iter().map(|(n, t)| (n.clone(), t.to_json())).into_map();
                 json!(["object", members])
             }
         }

@@ -3,13 +3,13 @@
 //! attribute.
 
 use super::{pairing, tree};
-use crate::collect::IntoMap as _;
 use crate::path::ExpressionStep;
 use crate::schema::Attribute;
 use crate::schema::check::planning::sibling_steps;
 use crate::schema::members::{Member, Members, Nesting};
 use crate::{PathExpression, Value};
 use std::collections::{BTreeMap, BTreeSet};
+use tfsdk_conventions::collections::IntoMap;
 
 /// The root-based dependency paths whose values change in the plan.
 pub(super) type Changed = BTreeSet<PathExpression>;

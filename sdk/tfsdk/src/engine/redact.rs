@@ -2,10 +2,10 @@
 
 use super::rebuild;
 use crate::Value;
-use crate::collect::IntoMap as _;
 use crate::schema::Block;
 use crate::schema::members::{Member, Members};
 use std::collections::BTreeMap;
+use tfsdk_conventions::collections::IntoMap;
 
 const MASK: &str = "***";
 

@@ -3,10 +3,10 @@
 
 use super::{pairing, tree};
 use crate::Value;
-use crate::collect::IntoMap as _;
 use crate::schema::Attribute;
 use crate::schema::members::{Member, Members, Nesting};
 use crate::value::Refinement;
+use tfsdk_conventions::collections::IntoMap;
 
 /// The planned value for an unknown config value.
 pub(super) fn configured(attribute: Option<&Attribute>, config: &Value) -> Value {

@@ -2,10 +2,10 @@
 
 use super::service::{RpcResult, Service};
 use super::{from_proto, schema, source_lines};
-use crate::collect::IntoMap as _;
 use crate::engine::registry::Kinds;
 use std::collections::BTreeMap;
 use tfplugin6::proto;
+use tfsdk_conventions::collections::IntoMap;
 
 fn capabilities() -> Option<proto::ServerCapabilities> {
     Some(proto::ServerCapabilities {

@@ -6,6 +6,7 @@ use crate::{AttributePath, Diagnostic, Diagnostics, Severity, Step, Type, Value}
 use tfplugin6::proto;
 use tfplugin6::proto::attribute_path::step::Selector;
 use tfplugin6::proto::deferred::Reason;
+use tfsdk_conventions::collections::OrderBy;
 
 /// Encodes a value of type `wanted`. Reports a mismatch and returns `None`.
 pub(super) fn value(
@@ -73,7 +74,7 @@ pub(super) fn diagnostics_at(
 ) -> Vec<proto::Diagnostic> {
     let mut all: Vec<_> = diagnostics.into_iter().collect();
     if all.len() > MAX_DIAGNOSTICS {
-        all.sort_by_key(|found| found.severity != Severity::Error);
+        all.order_by_key(|found| found.severity != Severity::Error);
         let rest = all.split_off(MAX_DIAGNOSTICS);
         let severity = rest
             .first()

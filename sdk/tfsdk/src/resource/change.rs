@@ -1,11 +1,11 @@
 //! The requests and responses of `Resource::modify_plan`, `create`, `update` and `delete`.
 
-use crate::collect::IntoMap as _;
 use crate::deferral::Deferred;
 use crate::{AttributePath, Context, Diagnostics, PrivateState, Value};
 use std::collections::BTreeMap;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
+use tfsdk_conventions::collections::IntoMap;
 
 /// A request to modify a plan.
 #[derive(Debug)]

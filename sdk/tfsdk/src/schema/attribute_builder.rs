@@ -5,6 +5,7 @@ use super::{Text, Validator};
 use crate::{Type, Value};
 use std::collections::BTreeMap;
 use std::sync::Arc;
+use tfsdk_conventions::collections::IntoMap;
 
 /// Constructors. Each attribute is optional by default.
 impl Attribute {
@@ -75,7 +76,7 @@ impl Attribute {
         let attributes: BTreeMap<_, _> = attributes
             .into_iter()
             .map(|(name, attribute)| (name.into(), attribute))
-            .collect();
+            .into_map();
         Self::new(
             AttributeKind::Nested(nesting, attributes),
             Presence::Optional,

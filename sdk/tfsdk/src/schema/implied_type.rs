@@ -2,8 +2,8 @@
 
 use super::{Attribute, Block, BlockNestingMode, Text};
 use crate::Type;
-use crate::collect::IntoMap as _;
 use std::collections::BTreeMap;
+use tfsdk_conventions::collections::IntoMap;
 
 /// The type of a value of this block: an object with a member for each attribute and nested block.
 pub fn implied_type(block: &Block) -> Type {

@@ -23,6 +23,7 @@ pub(crate) use reserved::Order;
 use reserved::Reserved;
 pub(crate) use template::shape;
 use template::{may_fit, project, unknowns};
+use tfsdk_conventions::collections::OrderBy;
 
 /// Comparing more templates than this with every candidate takes longer than hashing.
 const MOST_COMPARED: usize = 8;
@@ -115,7 +116,7 @@ impl Pairs {
             return;
         }
         let fits = fits(templates, candidates);
-        open.sort_by_key(|template| templates[*template].as_ref().map(unknowns));
+        open.order_by_key(|template| templates[*template].as_ref().map(unknowns));
         let mut next = vec![0; fits.candidates.len()];
         for template in open {
             let Some(class) = fits.classes[template] else {

@@ -1,8 +1,8 @@
 //! Type constraints, as in `type = list(string)`.
 
-use crate::collect::IntoMap as _;
 use std::collections::BTreeMap;
 use std::fmt;
+use tfsdk_conventions::collections::IntoMap;
 
 /// The type of a value.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, PartialOrd, Ord)]

@@ -13,6 +13,7 @@ use serde_json::Value as Json;
 use std::collections::BTreeMap;
 use tfsdk_cases::{Case, Cases, Checks, Live, Lookup, ResourceChecks, Values, attribute};
 use tfsdk_conventions::Template;
+use tfsdk_conventions::collections::IntoMap;
 use tfsdk_conventions::id;
 
 /// The checks of the resources that have one of `cases`.
@@ -119,7 +120,7 @@ fn other_urls(provider: &Provider) -> BTreeMap<String, String> {
             let path = rest.find('/').map_or("", |start| &rest[start..]);
             Some((variable.clone(), path.to_owned()))
         });
-    absolute.collect()
+    absolute.into_map()
 }
 
 /// The data sources that use the resource's read or list. `readers` has all by the key of their path.
@@ -145,7 +146,7 @@ fn data_sources(
                 Some(((*name).clone(), lookup(resource, call, source)?))
             })
         });
-    lookups.collect()
+    lookups.into_map()
 }
 
 /// Maps the data source's arguments to the resource's attributes. `None` if the resource lacks one.

@@ -4,6 +4,7 @@ use crate::model::reference;
 use crate::model::{Attribute, AttributeMap, Literal, Presence, Resource};
 use crate::view::examples::sample::{self, Sample};
 use gen_input::mapping::keys::SettingsKey;
+use tfsdk_conventions::collections::OrderBy;
 
 /// How many samples are tried for one id.
 const MOST_TRIES: usize = 12;
@@ -17,7 +18,7 @@ pub fn separate(resource: &Resource, attributes: &mut AttributeMap) {
         is_id && one.presence == Presence::Required
     }));
     // The mapping's examples stay, and so does that of the outermost parent.
-    ids.sort_by_key(|(name, one)| {
+    ids.order_by_key(|(name, one)| {
         let depth = resource.import.iter().position(|key| key == *name);
         (
             !one.has_mapped(SettingsKey::Example),

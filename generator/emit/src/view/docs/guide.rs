@@ -6,6 +6,7 @@ use super::provider_block::Argument;
 use crate::model::{Authentication, Flow, KeyLocation, Provider};
 use crate::view::examples::hcl::{assignments, block, quoted};
 use serde::Serialize;
+use tfsdk_conventions::collections::OrderBy;
 
 /// `docs/guides/authentication.md`.
 #[derive(Clone, Debug, Serialize)]
@@ -115,7 +116,7 @@ pub(super) fn first_credentials(provider: &Provider) -> Vec<Argument<'_>> {
         .filter(|one| provider.extensions.offers(one.name()));
     let mut offered = Vec::from_iter(offered);
     // Cookies come last: they are usually browser sessions.
-    offered.sort_by_key(|one| {
+    offered.order_by_key(|one| {
         matches!(
             one,
             Authentication::ApiKey {
@@ -124,7 +125,7 @@ pub(super) fn first_credentials(provider: &Provider) -> Vec<Argument<'_>> {
             }
         )
     });
-    offered.sort_by_key(|one| provider.extensions.example_scheme.as_deref() != Some(one.name()));
+    offered.order_by_key(|one| provider.extensions.example_scheme.as_deref() != Some(one.name()));
     let group_of = |scheme: &&Authentication| {
         provider
             .signing

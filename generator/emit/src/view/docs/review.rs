@@ -8,6 +8,7 @@ use crate::model::{Attribute, AttributeMap, Fact, Provider, ReferenceEvidence};
 use gen_input::mapping::keys::SettingsKey;
 use serde::Serialize;
 use std::collections::{BTreeSet, HashMap};
+use tfsdk_conventions::collections::OrderBy;
 
 /// The most arguments that a reason names.
 const MOST_NAMED: usize = 5;
@@ -87,7 +88,7 @@ pub fn review_pages(
         let found = of_arguments.into_iter().filter(|(_, all)| !all.is_empty());
         findings.extend(found.map(|(kind, all)| docs.finding(name, kind, all)));
     }
-    findings.sort_by_key(|one| one.kind as u8);
+    findings.order_by_key(|one| one.kind as u8);
     findings
 }
 

@@ -7,6 +7,7 @@ use crate::model::{Attribute, AttributeMap, Kind, Nesting, Presence, Returned, S
 use crate::view::site::Site;
 use std::collections::BTreeMap;
 use std::fmt::Write as _;
+use tfsdk_conventions::collections::IntoMap;
 
 /// How a page presents an attribute.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -35,7 +36,7 @@ pub fn show_all(attributes: &AttributeMap, shown: Shown) -> ShownAttributes<'_> 
             shown != Shown::ReadOnly || one.returned == Returned::Always && !one.write_only
         });
     all.map(|(name, one)| (name.as_str(), (one, shown)))
-        .collect()
+        .into_map()
 }
 
 /// Marks the attributes whose default comes from the provider block.

@@ -8,6 +8,7 @@ use crate::naming::fold;
 use gen_input::mapping::keys::SettingsKey;
 use serde_json::Value as Json;
 use std::collections::BTreeSet;
+use tfsdk_conventions::collections::OrderBy;
 use tfsdk_conventions::is_listed;
 
 /// A request example with more optional values in one object is a catalogue of properties, and selects none of them.
@@ -140,7 +141,7 @@ fn with_wanted<'a>(
         .any(|one| one.name != "id" && is_content(&attributes[one.name.as_str()]))
     {
         let mut best = optional.clone();
-        best.sort_by_key(|(name, one)| rank(name, one));
+        best.order_by_key(|(name, one)| rank(name, one));
         let good = best
             .iter()
             .enumerate()

@@ -13,6 +13,7 @@ use super::sample::{Member, Sample};
 use crate::model::{Attribute, AttributeMap, Constraint, Kind, Literal, Presence, Reset, Resource};
 use edits::Edit;
 use serde_json::{Value as Json, json};
+use tfsdk_conventions::collections::{IntoMap, OrderBy};
 use tfsdk_jq::Program;
 
 /// Begins a string that stands for a Terraform expression, whose value only a plan knows.
@@ -150,7 +151,7 @@ fn with_defaults(kind: &Kind, value: &Json) -> Json {
                 (Json::Null, Some(default)) => (name.clone(), literal(default)),
                 (own, _) => (name.clone(), with_defaults(&one.kind, own)),
             });
-            Json::Object(completed.collect())
+            Json::Object(completed.into_map())
         }
         (Kind::List(element) | Kind::Set(element), Json::Array(all)) => {
             all.iter().map(|one| with_defaults(element, one)).collect()
@@ -158,7 +159,7 @@ fn with_defaults(kind: &Kind, value: &Json) -> Json {
         (Kind::Map(element), Json::Object(all)) => {
             let entries = all.iter();
             let entries = entries.map(|(key, one)| (key.clone(), with_defaults(element, one)));
-            Json::Object(entries.collect())
+            Json::Object(entries.into_map())
         }
         _ => value.clone(),
     }
@@ -204,7 +205,7 @@ pub(super) fn satisfy_example<'r>(
             }));
         }
     }
-    members.sort_by(|a, b| a.name.cmp(&b.name));
+    members.order_by(|a, b| a.name.cmp(&b.name));
     None
 }
 

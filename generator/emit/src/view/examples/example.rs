@@ -6,6 +6,7 @@ use super::sample::{Member, Sample, members};
 use super::variables::Variables;
 use crate::model;
 use std::collections::{BTreeMap, BTreeSet};
+use tfsdk_conventions::collections::IntoMap;
 
 /// Requires and configures the provider for all other examples. It has no version, which only a release knows.
 pub fn provider(provider: &model::Provider) -> String {
@@ -128,7 +129,8 @@ fn write_as_maps(attributes: &model::AttributeMap, members: &mut [Member]) {
             inside(attributes, sample);
         }
         if let (Some((key, _)), Sample::List(elements)) = (attribute.map_key(), &*sample) {
-            let entries = BTreeMap::from_iter(elements.iter().filter_map(|one| entry(key, one)));
+            let entries: BTreeMap<_, _> =
+                elements.iter().filter_map(|one| entry(key, one)).into_map();
             *sample = Sample::Expression(hcl::braces(&assignments(entries)));
         }
     }

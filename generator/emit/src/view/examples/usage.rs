@@ -18,6 +18,7 @@ use gen_input::mapping::keys::SettingsKey;
 use serde_json::{Value as Json, json};
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::OnceLock;
+use tfsdk_conventions::collections::{IntoMap, OrderBy};
 
 /// An example declares the resources that it needs up to this many, and optional ones up to the next limit.
 const MOST_RESOURCES: usize = 12;
@@ -92,7 +93,7 @@ impl<'a> Usage<'a> {
                 .resources
                 .keys()
                 .map(|name| (name.as_str(), OnceLock::new()))
-                .collect(),
+                .into_map(),
         }
     }
 
@@ -271,7 +272,7 @@ impl Configuration<'_> {
                 || stated.get(&one.name).is_some()
                 || subject.attributes[one.name.as_str()].has_mapped(SettingsKey::Example)
         });
-        members.sort_by(|a, b| a.name.cmp(&b.name));
+        members.order_by(|a, b| a.name.cmp(&b.name));
         let place = Place {
             type_name: subject.type_name,
             noun: without_prefix(&self.usage.provider.name, subject.type_name),

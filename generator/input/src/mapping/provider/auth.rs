@@ -9,6 +9,7 @@ use crate::model::OidcFlow;
 use crate::model::{Flow, KeyLocation};
 use crate::source::{Position, Tree};
 use std::collections::BTreeMap;
+use tfsdk_conventions::collections::IntoMap;
 
 /// Flows that the mapping can name.
 pub const FLOWS: [(&str, Flow); 3] = [
@@ -129,7 +130,7 @@ fn oidc_flows(auth: &Tree) -> BTreeMap<String, OidcFlow> {
     auth.members()
         .iter()
         .filter_map(|(name, entry)| Some((name.to_string(), flow(entry)?)))
-        .collect()
+        .into_map()
 }
 
 /// The `env` key: the names of environment variables.

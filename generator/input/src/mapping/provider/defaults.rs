@@ -7,6 +7,7 @@ use crate::model::{Gone, LifeStep};
 use crate::source::{Position, Tree};
 use std::collections::BTreeMap;
 use tfsdk_conventions::Safeguard;
+use tfsdk_conventions::collections::IntoMap;
 
 #[derive(Clone, Debug, Default)]
 pub struct Defaults {
@@ -82,7 +83,7 @@ impl Reader<'_> {
         let flags = stated.filter_map(|(key, value, place)| {
             Some((Safeguard::named(key.name())?, self.flag(value, &place)))
         });
-        flags.collect()
+        flags.into_map()
     }
 
     pub(crate) fn defaults(&mut self, tree: &Tree, at: &Position, mapping: &mut Mapping) {

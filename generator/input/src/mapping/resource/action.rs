@@ -5,6 +5,7 @@ use crate::mapping::{OperationMapping, Placed, ResourceMapping, keys};
 use crate::model::{LifeStep, Sign, Wait};
 use crate::source::{Position, Tree};
 use std::collections::BTreeMap;
+use tfsdk_conventions::collections::IntoMap;
 
 /// One entry of `actions`: a call, or an object with `call` and more.
 #[derive(Clone, Debug)]
@@ -67,7 +68,7 @@ impl Reader<'_> {
             let action = self.action(value, &place)?;
             Some((name, action))
         });
-        actions.collect()
+        actions.into_map()
     }
 
     fn action(&mut self, tree: &Tree, at: &Position) -> Option<ActionMapping> {
@@ -127,7 +128,7 @@ impl Reader<'_> {
             let one = self.one_ephemeral(value, &place)?;
             Some((name, one))
         });
-        all.collect()
+        all.into_map()
     }
 
     fn ephemeral_call(

@@ -7,6 +7,7 @@ use crate::openapi::{Api, Server};
 use std::collections::BTreeMap;
 use std::ops::Range;
 use tfsdk_conventions::Template;
+use tfsdk_conventions::collections::OrderBy;
 
 /// The top-level settings of one document.
 #[derive(Debug)]
@@ -36,7 +37,7 @@ pub fn finish(api: &mut Api, documents: &[Document], sink: &mut Sink) {
         apply_security(api, document, &renamed, has_several_hosts);
     }
     api.operations
-        .sort_by(|a, b| (&a.path, a.method).cmp(&(&b.path, b.method)));
+        .order_by(|a, b| (&a.path, a.method).cmp(&(&b.path, b.method)));
     for pair in api.operations.windows(2) {
         let (a, b) = (&pair[0], &pair[1]);
         if (&a.path, a.method) == (&b.path, b.method) {

@@ -7,6 +7,7 @@ use crate::openapi::{Api, Dialect, Location, Parameter, reference};
 use crate::source::{Position, Tree};
 use serde_json::{Map, Value, json};
 use std::collections::BTreeMap;
+use tfsdk_conventions::collections::IntoMap;
 
 /// The source positions of the items that the JSON refers to by index.
 #[derive(Debug, Default)]
@@ -344,7 +345,7 @@ fn responses(
             .unwrap_or_default()
             .iter()
             .map(|(name, _)| (name.to_string(), json!({ "$ref": "" })))
-            .collect();
+            .into_map();
         responses.insert(
             status_code,
             json!({ "description": "", "content": content, "headers": headers }),
@@ -357,7 +358,7 @@ fn media(names: &[String], schema: &Value) -> Value {
     let content: Map<String, Value> = names
         .iter()
         .map(|name| (name.clone(), json!({ "schema": schema })))
-        .collect();
+        .into_map();
     Value::Object(content)
 }
 

@@ -4,6 +4,7 @@
 use super::cache::Keep;
 use crate::openapi::{Api, Object, Property, Schema, Shape};
 use crate::source::{Pointer, Position};
+use tfsdk_conventions::collections::OrderBy;
 
 /// How the last segment of a synthetic position begins.
 const DERIVED: &str = "as ";
@@ -80,7 +81,7 @@ impl Schema {
 
     /// An object with these properties. Of several with one name, the first counts.
     pub fn of_properties(mut properties: Vec<Property>, position: &Position) -> Self {
-        properties.sort_by(|a, b| a.name.cmp(&b.name));
+        properties.order_by(|a, b| a.name.cmp(&b.name));
         properties.dedup_by(|later, earlier| later.name == earlier.name);
         Self {
             position: position.clone(),

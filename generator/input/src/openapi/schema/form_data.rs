@@ -3,6 +3,7 @@
 use super::{Object, Property, Schema, Shape};
 use crate::openapi::{Api, reference};
 use crate::source::{Position, Tree};
+use tfsdk_conventions::collections::OrderBy;
 
 /// The object whose properties are the form's fields. Each field's schema is its parameter.
 pub fn read(api: &Api, position: &Position, list: &[Tree]) -> Schema {
@@ -30,7 +31,7 @@ pub fn read(api: &Api, position: &Position, list: &[Tree]) -> Schema {
             schema: target,
         });
     }
-    object.properties.sort_by(|a, b| a.name.cmp(&b.name));
+    object.properties.order_by(|a, b| a.name.cmp(&b.name));
     object.properties.dedup_by(|a, b| a.name == b.name);
     Schema {
         position: position.clone(),

@@ -3,6 +3,7 @@
 use super::require;
 use gen_model::model::{AttributeMap, Kind, Resource};
 use serde_json::{Map, Value as Json};
+use tfsdk_conventions::collections::OrderBy;
 use tfsdk_conventions::fold;
 
 /// Renames a resource's overrides to its current arguments. A mapping line may have merged a path parameter with a
@@ -15,7 +16,7 @@ pub fn for_resource(overrides: &Json, resource: &Resource) -> Json {
         };
         let mut remaining = Vec::from_iter(std::mem::take(given));
         // A value under the present name wins.
-        remaining.sort_by_key(|(name, _)| resource.attributes.find(name).is_some());
+        remaining.order_by_key(|(name, _)| resource.attributes.find(name).is_some());
         while let Some((name, value)) = remaining.pop() {
             let (root, rest) = name.split_once('.').unwrap_or((&name, ""));
             let is_envelope =

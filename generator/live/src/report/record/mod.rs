@@ -12,6 +12,7 @@ use gen_model::model::Provider;
 use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
+use tfsdk_conventions::collections::IntoMap;
 
 const FORMAT: u32 = 1;
 /// If more checks of a resource are better, the text only counts them.
@@ -232,12 +233,12 @@ impl Record {
             let recorded = Recorded {
                 has_passed: self.has_passed(name),
                 is_stale: stale.contains_key(name),
-                proven: rows.iter().filter_map(proven).collect(),
+                proven: rows.iter().filter_map(proven).into_map(),
                 checks: proven_checks(rows),
             };
             (name.clone(), recorded)
         };
-        self.resources.iter().map(baseline).collect()
+        self.resources.iter().map(baseline).into_map()
     }
 
     /// Compares the resources of `report`, and if it `is_whole` also the recorded ones that it lacks.
@@ -311,13 +312,13 @@ fn rows(resource: &ResourceReport) -> Rows {
     let arguments = resource
         .arguments
         .iter()
-        .map(|(path, checks)| (path.clone(), checks.iter().map(of_check).collect()));
+        .map(|(path, checks)| (path.clone(), checks.iter().map(of_check).into_map()));
     arguments
         .chain([(
             OBJECT.to_owned(),
-            resource.steps.iter().map(of_step).collect(),
+            resource.steps.iter().map(of_step).into_map(),
         )])
-        .collect()
+        .into_map()
 }
 
 /// The file's text, with one line for each argument.

@@ -33,6 +33,7 @@ use crate::diagnostic::harmless;
 use crate::model::{DataSource, Lookup, Provider};
 use attribute::Usage;
 use serde::Serialize;
+use tfsdk_conventions::collections::OrderBy;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 #[serde(rename_all = "snake_case")]
@@ -155,7 +156,7 @@ pub fn diff(old: &Provider, new: &Provider) -> Vec<Change> {
     }
     beside::compare(old, new, &mut log);
     let mut changes = log.changes;
-    changes.sort_by(|one, other| (!one.breaking, one).cmp(&(!other.breaking, other)));
+    changes.order_by(|one, other| (!one.breaking, one).cmp(&(!other.breaking, other)));
     changes.dedup();
     changes
 }

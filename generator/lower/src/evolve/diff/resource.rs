@@ -9,6 +9,7 @@ use crate::model::{
     Attribute, Attributes, Migration, Nesting, OnDestroy, Predecessor, Presence, Resource, Upgrade,
 };
 use std::collections::{BTreeMap, BTreeSet};
+use tfsdk_conventions::collections::IntoMap;
 
 const IDENTITY_ADVICE: &str = "Update `identity` in `import` blocks.";
 const REIMPORT_ADVICE: &str = "Remove its objects from the state and import them again.";
@@ -203,7 +204,7 @@ fn identity(old: &Resource, new: &Resource, log: &mut ChangeLog) {
         let what = format!("is identified by {to} instead of {from}");
         log.breaking("", Rule::Id, &what, IDENTITY_ADVICE);
     }
-    let names = BTreeMap::from_iter(new.identity_names());
+    let names: BTreeMap<_, _> = new.identity_names().into_map();
     for (address, from) in old.identity_names() {
         if let Some(to) = names.get(address).filter(|to| **to != from) {
             let what = format!(

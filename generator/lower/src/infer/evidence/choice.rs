@@ -10,6 +10,7 @@ use super::verb::Verb;
 use crate::infer::score::{self, Scored};
 use crate::infer::{self, parameters};
 use crate::openapi::Method;
+use tfsdk_conventions::collections::OrderBy;
 
 /// One way to address the object, with the operations that use this address.
 pub struct Choice {
@@ -44,7 +45,7 @@ impl Assembly<'_> {
                     .filter_map(|one| keep_or_record(self.by_delete(one, is_listed))),
             );
         }
-        choices.sort_by_key(|one| std::cmp::Reverse(one.item.points));
+        choices.order_by_key(|one| std::cmp::Reverse(one.item.points));
         match choices.is_empty() {
             true => Err(misses
                 .into_iter()

@@ -6,6 +6,7 @@ use super::{fields, verb};
 use crate::infer::wording;
 use crate::openapi::{Api, Method, Operation};
 use gen_search::words;
+use tfsdk_conventions::collections::OrderBy;
 
 pub struct Lists<'a>(FreeOperations<'a>);
 
@@ -30,7 +31,7 @@ impl<'a> Lists<'a> {
                 && !std::ptr::eq(one.operation, read)
                 && (one.operation.method == Method::Get || is_search(self.0.api, one.operation))
         });
-        all.sort_by_key(|one| {
+        all.order_by_key(|one| {
             let list = one.operation;
             (list.deprecated, list.method != Method::Get, &list.path)
         });

@@ -4,6 +4,7 @@ use super::assemble;
 use super::family::FreeOperations;
 use crate::openapi::{Api, Operation};
 use std::collections::BTreeMap;
+use tfsdk_conventions::collections::IntoMap;
 
 /// What a create lacks to become a resource. The numbers are operation indexes.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -71,5 +72,5 @@ pub fn misses(api: &Api, unused: Vec<bool>) -> BTreeMap<usize, Miss> {
         let is_create = miss != Miss::Alone || free.meaning(index)?.is_stated;
         is_create.then_some((index, miss))
     });
-    all.collect()
+    all.into_map()
 }

@@ -4,6 +4,7 @@ use crate::infer::{flat, json_pointer, keywords};
 use crate::lexicon::tasks::{BYSTANDERS, LINKS, TARGETS};
 use crate::naming::fold;
 use crate::openapi::{Api, Operation, Schema};
+use tfsdk_conventions::collections::OrderBy;
 use tfsdk_conventions::{id, is_listed};
 
 /// A property that is named like a target, or like `noun`, the object. It may be one level down, as in
@@ -45,7 +46,7 @@ fn candidates(api: &Api, task: &Schema, names: &str) -> Vec<String> {
         }
     }
     // An id needs no parsing, unlike a link.
-    named.sort_by_key(|place| !fold(place).ends_with("id"));
+    named.order_by_key(|place| !fold(place).ends_with("id"));
     named
 }
 

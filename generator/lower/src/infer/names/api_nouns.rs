@@ -13,13 +13,14 @@ use crate::openapi::{Api, Location};
 use gen_search::words::local_id;
 use std::cell::LazyCell;
 use std::collections::{BTreeSet, HashSet};
+use tfsdk_conventions::collections::OrderBy;
 use tfsdk_conventions::is_listed;
 
 /// Renames the proposals, and sorts them again.
 pub fn make_nouns(api: &Api, proposals: &mut [Proposal]) {
     let used = LazyCell::new(|| used_words(api));
     let is_used = |word: &str| used.contains(word);
-    proposals.sort_by_key(|one| !is_resource(one));
+    proposals.order_by_key(|one| !is_resource(one));
     for at in 0..proposals.len() {
         if let Some(name) = without_added_word(api, &proposals[at]) {
             make_room(api, proposals, at, &name);
@@ -48,7 +49,7 @@ pub fn make_nouns(api: &Api, proposals: &mut [Proposal]) {
             proposals[at].noun = search.noun;
         }
     }
-    proposals.sort_by(|a, b| a.name.cmp(&b.name));
+    proposals.order_by(|a, b| a.name.cmp(&b.name));
 }
 
 /// The plural of `name`, which is the name or the noun of `proposal`, as the path spells it: `heroes` for `hero`. The

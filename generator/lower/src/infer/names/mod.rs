@@ -25,6 +25,7 @@ use crate::model::{Fact, Reason};
 use crate::naming;
 use crate::openapi::Api;
 use std::collections::{BTreeMap, BTreeSet};
+use tfsdk_conventions::collections::OrderBy;
 
 /// A fixed segment of a path.
 struct Word {
@@ -222,7 +223,7 @@ fn by_name(drafts: &[Draft]) -> BTreeMap<String, Vec<usize>> {
         groups.entry(draft.name()).or_default().push(index);
     }
     for same in groups.values_mut() {
-        same.sort_by_key(|index| (drafts[*index].rank, drafts[*index].words.len()));
+        same.order_by_key(|index| (drafts[*index].rank, drafts[*index].words.len()));
     }
     groups
 }

@@ -10,6 +10,7 @@ use crate::model::{Reason, Topic};
 use crate::naming;
 use crate::openapi::Api;
 use std::collections::BTreeMap;
+use tfsdk_conventions::collections::OrderBy;
 
 /// A segment with fewer types below it than this is part of their names, not a module.
 const MIN_TYPES: usize = 3;
@@ -49,7 +50,7 @@ pub fn drop_modules(api: &Api, proposals: &mut [Proposal]) {
         }));
         proposal.name.clone_from(rest);
     }
-    proposals.sort_by(|a, b| a.name.cmp(&b.name));
+    proposals.order_by(|a, b| a.name.cmp(&b.name));
 }
 
 struct Parts {

@@ -12,6 +12,7 @@ use crate::model::{Reason, Topic};
 use crate::naming;
 use crate::openapi::Api;
 use std::collections::{BTreeMap, BTreeSet};
+use tfsdk_conventions::collections::OrderBy;
 
 struct Subject<'a> {
     evidence: Evidence,
@@ -52,7 +53,7 @@ pub fn polish(api: &Api, proposals: &mut [Proposal], provider: &str) {
         }
     }
     // Resources choose before data sources.
-    proposals.sort_by_key(|one| one.create.is_none());
+    proposals.order_by_key(|one| one.create.is_none());
     for proposal in proposals.iter_mut() {
         let Some(subject) = Subject::of(api, proposal, &groups, provider) else {
             continue;
@@ -73,7 +74,7 @@ pub fn polish(api: &Api, proposals: &mut [Proposal], provider: &str) {
             }
         }
     }
-    proposals.sort_by(|a, b| a.name.cmp(&b.name));
+    proposals.order_by(|a, b| a.name.cmp(&b.name));
 }
 
 impl<'a> Subject<'a> {

@@ -12,6 +12,7 @@ use crate::model::{Reason, Topic};
 use crate::naming;
 use crate::openapi::Api;
 use std::collections::{BTreeMap, BTreeSet};
+use tfsdk_conventions::collections::OrderBy;
 use tfsdk_conventions::id;
 
 /// A longer name is worse than an unclear one.
@@ -75,7 +76,7 @@ pub fn make_standalone(api: &Api, proposals: &mut [Proposal]) {
             parents.entry(collection).or_insert(parent);
         }
     }
-    proposals.sort_by(|a, b| a.name.cmp(&b.name));
+    proposals.order_by(|a, b| a.name.cmp(&b.name));
 }
 
 fn rename(proposal: &mut Proposal, subject: &Subject<'_>, taken: &mut BTreeSet<String>) {

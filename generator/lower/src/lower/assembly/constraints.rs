@@ -12,6 +12,7 @@ use crate::mapping::{ConstraintMapping, ResourceMapping};
 use crate::model::{AttributeMap, Constraint, Kind, Resource};
 use crate::source::Position;
 use serde_json::{Value as Json, json};
+use tfsdk_conventions::collections::IntoMap;
 use tfsdk_jq::{Program, Verdict};
 
 /// Objects below this depth are empty in the values with which an expression is tried.
@@ -178,7 +179,7 @@ fn sample(kind: &Kind, depth: usize) -> Json {
         Kind::Object(members) => {
             let members = members.iter().filter(|_| depth > 0);
             let members = members.map(|(name, one)| (name.clone(), sample(&one.kind, depth - 1)));
-            Json::Object(members.collect())
+            Json::Object(members.into_map())
         }
     }
 }

@@ -12,6 +12,7 @@ use crate::model::{
 };
 use crate::source::Position;
 use std::collections::BTreeSet;
+use tfsdk_conventions::collections::OrderBy;
 use tfsdk_conventions::suggestion::Suggestion;
 use tfsdk_jq::Program;
 
@@ -62,7 +63,7 @@ pub fn add(
             .map(|source| stated(entry, source)),
     );
     // The read's expression, and then the list's, also serve other requests of the same operation that have none.
-    all.sort_by_key(|stated| stated.step == "read");
+    all.order_by_key(|stated| stated.step == "read");
     let mut used = BTreeSet::new();
     for (name, resource) in &mut provider.resources {
         if !resources.contains(name) {

@@ -10,6 +10,7 @@ use crate::mapping::Mapping;
 use crate::model::{self, Provider, Resource};
 use crate::openapi::{Api, Location, Method, Operation};
 use std::collections::BTreeMap;
+use tfsdk_conventions::collections::IntoMap;
 
 /// Gives each resource without a list operation one that is a POST, or takes a parent id in its query.
 pub(crate) fn add<'a>(
@@ -74,5 +75,5 @@ fn parents_in_query(
             ))
         })
         .filter(|(_, name)| resource.import.contains(name))
-        .collect()
+        .into_map()
 }

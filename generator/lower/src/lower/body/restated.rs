@@ -14,6 +14,7 @@ use crate::model::Body;
 use crate::naming;
 use crate::openapi::{Api, Operation};
 use crate::source::{Position, property_path};
+use tfsdk_conventions::collections::IntoMap;
 use tfsdk_conventions::placeholder;
 
 /// Turns `text` into a JSON pointer, unless one of the `bodies` has a property of that name.
@@ -48,7 +49,7 @@ fn restate_call(api: &Api, operation: &Operation, entry: &mut OperationMapping, 
             }
             (property, name)
         })
-        .collect();
+        .into_map();
     wrap_others(entry, sink);
     let find = |body: Option<&Position>, path: &Option<String>| {
         let pointer = json_pointer::normalize(path.as_ref().filter(|path| !path.is_empty())?);

@@ -10,6 +10,7 @@ use crate::source::Position;
 use serde_json::Value;
 use std::rc::Rc;
 use tfsdk_conventions::PropertyPath;
+use tfsdk_conventions::collections::IntoMap;
 use tfsdk_conventions::placeholder::{self, OTHERS, SPREAD, Side};
 
 /// The strings in `template` with their paths. One under the spread key `...` has the path of its object.
@@ -53,18 +54,17 @@ pub fn wrapped(wrap: &str, inner: Value) -> Value {
     path.to_steps().into_iter().rfold(inner, |inner, step| {
         match step == "0" && path.is_pointer() {
             true => Value::Array(vec![inner]),
-            false => Value::Object([(step, inner)].into_iter().collect()),
+            false => Value::Object([(step, inner)].into_map()),
         }
     })
 }
 
 /// A template for all other arguments plus the `slots`, which are pairs of property and attribute name.
 pub fn others_with(slots: impl IntoIterator<Item = (String, String)>) -> Value {
-    let mut object = serde_json::Map::from_iter(
-        slots
-            .into_iter()
-            .map(|(property, name)| (property, format!("{{{name}}}").into())),
-    );
+    let mut object: serde_json::Map<_, _> = slots
+        .into_iter()
+        .map(|(property, name)| (property, format!("{{{name}}}").into()))
+        .into_map();
     if object.is_empty() {
         return OTHERS.into();
     }

@@ -7,6 +7,7 @@ use crate::lower::field::{compatibility, secrets};
 use crate::model::{AttributeMap, Returned};
 use crate::openapi::{Api, Object, Property, Schema, Shape};
 use std::rc::Rc;
+use tfsdk_conventions::collections::OrderBy;
 
 /// The object that an untyped read may return: the fields that an update can change, and the create's `id`.
 ///
@@ -28,7 +29,7 @@ pub fn assumed(api: &Api, shapes: &Shapes, id: Option<&Property>) -> Option<Rc<S
         return None;
     }
     properties.extend(id.filter(|id| update.property(&id.name).is_none()).cloned());
-    properties.sort_by(|left, right| left.name.cmp(&right.name));
+    properties.order_by(|left, right| left.name.cmp(&right.name));
     Some(Rc::new(Schema {
         shape: Shape::Object(Object {
             properties,

@@ -8,6 +8,7 @@
 use crate::model::{Cascade, Kind, Operation, Provider, Reference, Resource, Returned};
 use std::collections::BTreeMap;
 use tfsdk_conventions::Template;
+use tfsdk_conventions::collections::IntoMap;
 
 /// An attribute that refers to the parent.
 #[derive(Clone, Copy)]
@@ -159,7 +160,7 @@ impl<'a> Parent<'a> {
             .filter_map(|((_, own), (_, of_parent))| {
                 Some((filling(list, own?)?, filling(item, of_parent?)?))
             })
-            .collect()
+            .into_map()
     }
 }
 

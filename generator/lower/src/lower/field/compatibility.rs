@@ -15,6 +15,7 @@ use crate::infer::keywords::choice;
 use crate::openapi::{Additional, Api, Scalars, Schema, Shape};
 use std::collections::HashSet;
 use std::rc::Rc;
+use tfsdk_conventions::collections::OrderBy;
 
 /// The object's schemas, with the create's schema in place of a free-form update. Such an update takes the create's
 /// members too, so they need not force replacement.
@@ -69,7 +70,7 @@ pub fn widened(shapes: &Shapes) -> Option<Rc<Schema>> {
         // Examples and tests use the first values, so those should suit both requests.
         let updatable: HashSet<_> = update.values.iter().collect();
         wide.values
-            .sort_by_key(|value| !(creatable.contains(value) && updatable.contains(value)));
+            .order_by_key(|value| !(creatable.contains(value) && updatable.contains(value)));
     }
     let number = |digits: &String| digits.parse::<f64>().ok();
     widen(&mut wide.minimum, &update.minimum, |a, b| {

@@ -17,6 +17,7 @@ use crate::naming;
 use crate::openapi::{Operation, Schema};
 use std::collections::{BTreeMap, BTreeSet};
 use tfsdk_conventions::PropertyPath;
+use tfsdk_conventions::collections::IntoMap;
 use tfsdk_conventions::id;
 
 /// Maps the element properties that identify the object to the attributes that they are compared with: the mapping's
@@ -50,7 +51,7 @@ pub fn among(
             Some((property.name.clone(), name.clone()))
         });
     match property {
-        Some(property) => Ok(others.chain([(property, name)]).collect()),
+        Some(property) => Ok(others.chain([(property, name)]).into_map()),
         None => Err(format!(
             "no operation reads a single object, and the elements of `{}` do not have its \
              `{{{last}}}`",

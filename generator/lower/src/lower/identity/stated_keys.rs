@@ -16,6 +16,7 @@ use crate::lower::reference::response_property::{self, Found};
 use crate::mapping::{Id, ResourceMapping};
 use crate::model::{Attribute, AttributeMap, Fact, PlanRule, Presence, Resource, Sent, Told};
 use crate::source::property_path;
+use tfsdk_conventions::collections::OrderBy;
 use tfsdk_conventions::placeholder;
 
 /// Returns a copy of the mapping entry in which each path under `id` is resolved to an attribute, or else to a location
@@ -115,7 +116,7 @@ pub fn add(
         keys.extend(names.iter().map(String::as_str));
     }
     // Only the last key can be assigned by the server.
-    keys.sort_by_key(|key| {
+    keys.order_by_key(|key| {
         attributes
             .find(key)
             .is_some_and(|one| one.presence == Presence::Computed)

@@ -16,6 +16,7 @@ use crate::naming::{fold, singular};
 use crate::openapi::{Api, Method, Operation, Schema};
 use crate::source::Position;
 use std::collections::BTreeMap;
+use tfsdk_conventions::collections::IntoMap;
 use tfsdk_conventions::{envelope, id, is_listed};
 
 /// The only place in the create's response that is named like the id of the resource's objects.
@@ -164,9 +165,9 @@ pub fn joint_key(attributes: &AttributeMap, element: &Schema) -> Option<BTreeMap
     if keys.is_empty() && sent.clone().all(|(_, one)| is_shown(one)) {
         keys.extend(sent);
     }
-    let keys = BTreeMap::from_iter(
-        keys.into_iter()
-            .map(|(name, one)| (one.wire.clone(), name.clone())),
-    );
+    let keys: BTreeMap<_, _> = keys
+        .into_iter()
+        .map(|(name, one)| (one.wire.clone(), name.clone()))
+        .into_map();
     (!keys.is_empty()).then_some(keys)
 }

@@ -20,6 +20,7 @@ use crate::naming;
 use crate::openapi::{Api, Operation};
 use crate::source::Position;
 use std::collections::BTreeMap;
+use tfsdk_conventions::collections::{IntoMap, OrderBy};
 
 /// The default timeout in seconds, as for resources.
 const DEFAULT_TIMEOUT: u64 = 20 * 60;
@@ -181,7 +182,7 @@ fn default_printed(
     let last = |place: &str| place.rsplit('.').next().unwrap_or(place).to_owned();
     let mut printed: Vec<&String> = plain.map(|(place, _)| place).collect();
     printed.retain(|place| operations::PRINTED_BY_DEFAULT.contains(&last(place).as_str()));
-    printed.sort_by_key(|place| {
+    printed.order_by_key(|place| {
         operations::PRINTED_BY_DEFAULT
             .iter()
             .position(|one| *one == last(place))
@@ -205,7 +206,7 @@ fn scalar_paths(api: &Api, schema: &Position, at: &str) -> BTreeMap<String, bool
         };
         (is_single && !property.name.contains(['.', '/', '~', '*'])).then_some((place, secret))
     };
-    schema.properties().iter().filter_map(of).collect()
+    schema.properties().iter().filter_map(of).into_map()
 }
 
 /// Reports a path under `tell` that is not a scalar of the response, or may be a secret.

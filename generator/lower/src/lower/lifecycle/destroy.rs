@@ -12,6 +12,7 @@ use crate::model::{
     Resource, Returned, Sent,
 };
 use crate::openapi::{Api, Method, Operation};
+use tfsdk_conventions::collections::IntoMap;
 
 /// The destroy policy. Without a delete operation objects are left behind, which is reported unless the mapping sets
 /// `on_destroy` or the resource is a singleton.
@@ -26,7 +27,7 @@ pub fn decide(
         if let OnDestroy::Reset(values) = policy {
             let values = values.into_iter();
             let values = values.map(|(name, value)| (renamed(entry, &name).to_owned(), value));
-            return OnDestroy::Reset(values.collect());
+            return OnDestroy::Reset(values.into_map());
         }
         return policy;
     }

@@ -11,6 +11,7 @@ use crate::model::{Attribute, AttributeMap, Direction, Fact, Kind, Presence};
 use crate::naming;
 use crate::openapi::{Api, Operation, Schema};
 use std::rc::Rc;
+use tfsdk_conventions::collections::OrderBy;
 use tfsdk_conventions::{id, is_listed};
 
 /// An attribute with the state of the object itself, and not of a payment or a backup.
@@ -41,7 +42,7 @@ pub fn find(api: &Api, name: &str, read: &Schema, attributes: &AttributeMap) -> 
         let states = States::of(&place.schemas);
         all.push(Status { address, states });
     }
-    all.sort_by_key(|one| {
+    all.order_by_key(|one| {
         (
             one.address.split(['.', '_']).count(),
             one.address != "status",

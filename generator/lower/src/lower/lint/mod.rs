@@ -20,6 +20,7 @@ use crate::model::{Confidence, Confirmation, Doubt, Fact, Provider, Resource};
 use crate::openapi::Api;
 use serde_json::Value as Json;
 use std::collections::BTreeMap;
+use tfsdk_conventions::collections::IntoMap;
 use tfsdk_conventions::suggestion::{Suggestion, Value};
 
 /// Completes the doubts and reasons of a resource.
@@ -47,7 +48,7 @@ pub fn report(api: &Api, provider: &Provider, lint: Lint, sink: &mut Sink) {
 
 fn unused_operations(api: &Api, provider: &Provider, severity: Severity, sink: &mut Sink) {
     let open = provider.losses().into_iter();
-    let reasons: BTreeMap<_, _> = open.map(|one| (&one.subject, &one.reason)).collect();
+    let reasons: BTreeMap<_, _> = open.map(|one| (&one.subject, &one.reason)).into_map();
     for operation in &api.operations {
         let call = operation.call();
         if let Some(reason) = reasons.get(&call) {

@@ -11,6 +11,7 @@ use crate::model::{Operation, Provider, Skipped};
 use crate::openapi::{self, Api, Method, Shape};
 use std::collections::{BTreeMap, BTreeSet};
 use tfsdk_conventions::Template;
+use tfsdk_conventions::collections::IntoMap;
 
 /// The reason of an operation under `ignore`.
 pub const IGNORED: &str = "the mapping ignores it";
@@ -112,7 +113,7 @@ fn updates(provider: &Provider) -> BTreeMap<String, String> {
     let spelled = |one: &Operation| format!("{} {}", one.method.as_str(), one.path);
     updates
         .map(|one| (infer::key(&one.path), spelled(one)))
-        .collect()
+        .into_map()
 }
 
 /// The reason of a `PUT` or `PATCH` at the path of a resource's update.

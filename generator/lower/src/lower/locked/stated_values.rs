@@ -13,6 +13,7 @@ use crate::model::{
 };
 use std::collections::BTreeMap;
 use tfsdk_conventions::PropertyPath;
+use tfsdk_conventions::collections::IntoMap;
 
 /// The names that a line may have for an attribute's values.
 struct Spelling {
@@ -63,7 +64,7 @@ pub fn in_relations(attributes: &mut AttributeMap) {
     let spellings: BTreeMap<_, _> = attributes
         .iter()
         .map(|(name, attribute)| (name.clone(), Spelling::of(attribute)))
-        .collect();
+        .into_map();
     for check in attributes
         .values_mut()
         .flat_map(|member| &mut member.validators)

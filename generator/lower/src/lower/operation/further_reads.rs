@@ -24,6 +24,7 @@ use crate::source::Position;
 use std::collections::BTreeMap;
 use std::rc::Rc;
 use tfsdk_conventions::PropertyPath;
+use tfsdk_conventions::collections::OrderBy;
 
 /// One further read.
 pub struct Part<'a> {
@@ -114,7 +115,7 @@ pub fn merge<'a>(subject: Subject<'a>, shapes: &mut Shapes, sink: &mut Sink) -> 
     let sent = sent(subject, shapes);
     let add = |read| add(subject, read, &sent, &mut object.properties, sink);
     let parts = reads.iter().filter_map(add).collect();
-    object.properties.sort_by(|a, b| a.name.cmp(&b.name));
+    object.properties.order_by(|a, b| a.name.cmp(&b.name));
     shapes.read = Some(Rc::new(merged));
     parts
 }

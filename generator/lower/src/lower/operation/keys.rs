@@ -11,6 +11,7 @@ use crate::mapping::{AttributeMapping, OperationMapping, ResourceMapping};
 use crate::model::{Fact, import_names};
 use crate::naming;
 use crate::openapi::{Location, Operation, Parameter, Written};
+use tfsdk_conventions::collections::OrderBy;
 
 /// Selects one operation's entry in the mapping, with the fact that is set if `infer::evidence` chose that operation.
 pub type Step = (fn(&ResourceMapping) -> &Option<OperationMapping>, Fact);
@@ -104,7 +105,7 @@ fn is_overruled(subject: Subject<'_>, item: &Operation, key: &str) -> bool {
 pub fn find(subject: Subject<'_>, operation: &Operation, key: &str) -> Option<Input> {
     let mut inputs = fields::inputs(subject.context.api, operation);
     inputs.retain(|one| one.is_scalar);
-    inputs.sort_by_key(|one| !one.is_required);
+    inputs.order_by_key(|one| !one.is_required);
     let names = Names::from_iter(inputs.iter().map(|one| one.name.as_str()));
     let name = names.scalar_key(key, &subject.proposal.noun)?;
     inputs.iter().find(|one| one.name == name).cloned()

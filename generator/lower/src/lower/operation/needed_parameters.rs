@@ -14,6 +14,7 @@ use crate::model::{
 use crate::naming;
 use crate::openapi::{self, Location, Method, Parameter};
 use std::collections::BTreeMap;
+use tfsdk_conventions::collections::OrderBy;
 use tfsdk_conventions::status::TASK_NOUNS;
 
 /// The values that one type has for parameters.
@@ -213,7 +214,7 @@ impl Sources<'_> {
             };
             polls.extend(tasks.iter().map(|task| self.poll(task)).filter(differs));
         }
-        polls.sort_by(|left, right| left.path.cmp(&right.path));
+        polls.order_by(|left, right| left.path.cmp(&right.path));
         polls.dedup();
         polls
     }

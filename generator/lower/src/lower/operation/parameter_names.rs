@@ -8,6 +8,7 @@ use crate::naming;
 use crate::openapi::{Api, Location, Operation, Parameter};
 use crate::source::Position;
 use std::collections::{BTreeMap, BTreeSet};
+use tfsdk_conventions::collections::OrderBy;
 
 /// The kind of type that has the parameters.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -58,7 +59,7 @@ impl Names {
         sink: &mut Sink,
     ) -> Self {
         let is_taken = |name: &str| attributes.contains_key(name);
-        parameters.sort_by_key(|(parameter, name)| {
+        parameters.order_by_key(|(parameter, name)| {
             let key = key(parameter);
             (name.clone(), key.1 != *name, key)
         });

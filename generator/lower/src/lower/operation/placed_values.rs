@@ -14,6 +14,7 @@ use crate::lower::operation::parameter;
 use crate::model::Fact;
 use crate::openapi::{Location, Object, Operation, Property, Schema, Shape};
 use std::rc::Rc;
+use tfsdk_conventions::collections::OrderBy;
 
 /// Where the update takes its values, unless the mapping or a path convention has chosen or described it.
 pub fn of_update(subject: Subject<'_>, crud: &Crud<'_>) -> Option<Values> {
@@ -126,7 +127,7 @@ fn of_query(
             schema: one.schema.clone()?,
         })
     }));
-    properties.sort_by(|a, b| a.name.cmp(&b.name));
+    properties.order_by(|a, b| a.name.cmp(&b.name));
     let required = properties.iter().filter(|one| one.required);
     Rc::new(Schema {
         position: operation.position.child("parameters"),

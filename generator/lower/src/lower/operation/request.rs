@@ -12,6 +12,7 @@ use crate::model::{
 };
 use crate::openapi::{self, Api, Encoding, MediaType, Shape, WHOLE};
 use std::collections::BTreeMap;
+use tfsdk_conventions::collections::IntoMap;
 use tfsdk_conventions::placeholder;
 
 /// The request, with the mapping's body if it has one. `bound` maps path parameters to attributes.
@@ -38,7 +39,7 @@ pub fn lower(
         texts
             .iter()
             .map(|(name, text)| (name.clone(), argument(text)))
-            .collect()
+            .into_map()
     };
     let stated_path = stated_path::bound(entry, operation);
     let mut call = Operation {
@@ -53,7 +54,7 @@ pub fn lower(
                     .clone();
                 Some((parameter, attribute))
             })
-            .collect(),
+            .into_map(),
         query: entry.map(|one| arguments(&one.query)).unwrap_or_default(),
         headers: headers(operation, entry.map(|entry| arguments(&entry.headers))),
         cookies: entry.map(|one| arguments(&one.cookies)).unwrap_or_default(),

@@ -11,6 +11,7 @@ use crate::diagnostic::nearest;
 use crate::model::{Attribute, AttributeMap, Kind, Literal};
 use serde_json::{Map, Value as Json, json};
 use std::sync::Arc;
+use tfsdk_conventions::collections::IntoMap;
 use tfsdk_jq::Program;
 
 /// Objects below this depth are empty in the samples.
@@ -272,5 +273,5 @@ fn object_sample<'a>(
     let samples = members
         .filter(|(_, member)| is_comparable(member))
         .map(|(name, member)| (name.clone(), sample(&member.kind, text, depth)));
-    Json::Object(samples.collect())
+    Json::Object(samples.into_map())
 }

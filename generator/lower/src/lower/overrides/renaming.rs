@@ -5,6 +5,7 @@ use crate::lower::attribute::address::is_within;
 use crate::mapping::{AttributeMapping, ResourceMapping};
 use crate::model::{Attribute, AttributeMap, Body, Operation, Resource};
 use std::cell::Cell;
+use tfsdk_conventions::collections::IntoMap;
 use tfsdk_conventions::placeholder;
 
 /// The order in which entries apply. Members precede their object, because their addresses have its old name, and
@@ -137,7 +138,7 @@ pub fn follow_call(operation: &mut Operation, resource_entry: &ResourceMapping) 
     let among = std::mem::take(&mut operation.among).into_iter();
     operation.among = among
         .map(|(path, name)| (with_placeholders(&path, "/", &renamed), name))
-        .collect();
+        .into_map();
 }
 
 /// The address before `rename` of the attribute `name`, which may be its old or its new address.

@@ -15,6 +15,7 @@ use crate::model::{
     Validator, WireForm,
 };
 use serde_json::Value;
+use tfsdk_conventions::collections::IntoMap;
 
 /// The names that the document has for the attribute's numbers.
 pub fn documented(attribute: &Attribute) -> Option<NameTable> {
@@ -259,7 +260,7 @@ pub fn respelled_json(json: Value, spelling: &dyn Fn(&str) -> String) -> Value {
             Value::Object(
                 members
                     .map(|(key, value)| (key, respelled(value)))
-                    .collect(),
+                    .into_map(),
             )
         }
         Value::String(text) => spelling(&text).into(),

@@ -9,6 +9,7 @@ use crate::naming;
 use crate::openapi::Api;
 use crate::source::Tree;
 use std::collections::BTreeMap;
+use tfsdk_conventions::collections::IntoMap;
 
 /// Up to so many types, the registry's alphabetical list is easier to read than groups.
 const MOST_UNGROUPED: usize = 30;
@@ -46,7 +47,7 @@ fn kept_categories(locked: &Provider, provider: &Provider) -> BTreeMap<String, S
         let page = model.pages.get(name);
         page.is_some_and(|page| page.category_is_mapped)
     };
-    let current: BTreeMap<_, _> = main_operations(provider).collect();
+    let current: BTreeMap<_, _> = main_operations(provider).into_map();
     main_operations(locked)
         .map(|(name, _)| name)
         .filter(|name| current.contains_key(name))
@@ -55,7 +56,7 @@ fn kept_categories(locked: &Provider, provider: &Provider) -> BTreeMap<String, S
             let category = locked.pages.get(name).map(|page| page.category.clone());
             (name.clone(), category.unwrap_or_default())
         })
-        .collect()
+        .into_map()
 }
 
 /// The category of each type that has a telling tag.
@@ -78,13 +79,13 @@ fn by_tags(api: &Api, index: &Index, provider: &Provider) -> BTreeMap<String, St
         .into_keys()
         .map(|tag| (tag, title(api, tag)))
         .filter(|(_, title)| !title.contains(['<', '>', '`', '\n']))
-        .collect();
+        .into_map();
     tags.into_iter()
         .filter_map(|(name, own)| {
             let title = own.iter().find_map(|tag| titles.get(tag))?;
             Some((name.clone(), title.clone()))
         })
-        .collect()
+        .into_map()
 }
 
 fn main_operations(provider: &Provider) -> impl Iterator<Item = (&String, &Operation)> {

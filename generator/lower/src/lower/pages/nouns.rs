@@ -7,6 +7,7 @@ use crate::model::data::Noun;
 use crate::model::{Fact, Operation, Provider, Reason};
 use crate::naming::{self, Verb};
 use crate::openapi::{self, Api};
+use tfsdk_conventions::collections::OrderBy;
 
 const MOST_WORDS: usize = 5;
 
@@ -35,7 +36,7 @@ pub fn add(api: &Api, index: &Index, provider: &mut Provider) {
         ];
         let mut calls = Vec::from_iter(calls.into_iter().flatten());
         // An upsert is both create and update, and must not confirm its own phrase.
-        calls.sort_by_key(|one| (one.method != own.create.method, one.method));
+        calls.order_by_key(|one| (one.method != own.create.method, one.method));
         calls.dedup_by(|a, b| a.method == b.method && a.path == b.path);
         let phrases = Vec::from_iter(calls.into_iter().filter_map(phrase));
         resource.reasons.extend(noun(name, &phrases, &own.create));

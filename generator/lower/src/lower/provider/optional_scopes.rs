@@ -9,6 +9,7 @@ use crate::naming;
 use crate::openapi::{Api, Location, Method, Parameter, SecurityScheme, Shape};
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
+use tfsdk_conventions::collections::OrderBy;
 use tfsdk_conventions::is_listed;
 use tfsdk_conventions::suggestion::{Suggestion, Value};
 
@@ -75,7 +76,7 @@ fn join_spellings(api: &Api, uses: &mut BTreeMap<String, Vec<(Method, &Parameter
         }
     }
     for mut names in spellings.into_values() {
-        names.sort_by_key(|name| Reverse((is_common(api, &uses[name]), uses[name].len())));
+        names.order_by_key(|name| Reverse((is_common(api, &uses[name]), uses[name].len())));
         for rare in &names[1..] {
             if !is_common(api, &uses[rare]) {
                 let joined = uses.remove(rare).unwrap_or_default();

@@ -5,6 +5,7 @@ use crate::model::reference::{Prefix, element, is_amount, is_collapsed, is_id, i
 use crate::model::{Fact, Kind, Presence, Provider, ReferenceEvidence as Evidence, Resource};
 use crate::naming::{self, fold};
 use std::collections::{BTreeMap, BTreeSet};
+use tfsdk_conventions::collections::OrderBy;
 use tfsdk_conventions::id;
 
 /// An argument that may be a reference.
@@ -184,7 +185,7 @@ impl<'a> Argument<'a> {
             .filter_map(|one| Some(self.provider.resources.get_key_value(one)?.0));
         let mut all =
             Vec::from_iter(others.filter_map(|one| Some((self.judge(noun, one)?, one.as_str()))));
-        all.sort_by_key(|(rank, name)| (std::cmp::Reverse(*rank), name.len()));
+        all.order_by_key(|(rank, name)| (std::cmp::Reverse(*rank), name.len()));
         match all[..] {
             [(first, name), (second, _), ..] if first == second => Some((name, Evidence::Name)),
             [((evidence, _), name), ..] => Some((name, evidence)),

@@ -22,6 +22,7 @@ use crate::model::{
     References, Resource,
 };
 use crate::naming;
+use tfsdk_conventions::collections::IntoMap;
 use tfsdk_conventions::id;
 
 /// The indexes of one model.
@@ -205,7 +206,7 @@ impl<'a> Finder<'a> {
         };
         key.into_iter()
             .map(|member| (inside(member), reference(member)))
-            .collect()
+            .into_map()
     }
 
     /// Adds the arguments that fill a path parameter at which the path of another resource ends.

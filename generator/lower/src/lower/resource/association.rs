@@ -20,6 +20,7 @@ use crate::model::{AttributeMap, Operations, Resource};
 use crate::openapi::{self, Api, Schema};
 use crate::source::Position;
 use std::collections::BTreeMap;
+use tfsdk_conventions::collections::IntoMap;
 
 /// Appended to the description of an association without a read.
 const UNREAD: &str = "The API cannot read this resource, so Terraform does not detect its removal \
@@ -221,7 +222,7 @@ fn in_list(
             let attribute = bound.get(last)?;
             keys.into_iter()
                 .map(|key| (key, attribute.clone()))
-                .collect()
+                .into_map()
         }
     };
     let mut call = request::lower(api, servers, list, bound, entry);

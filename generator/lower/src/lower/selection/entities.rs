@@ -10,6 +10,7 @@ use crate::naming;
 use crate::openapi::Api;
 use crate::source::{Position, Tree};
 use std::collections::{BTreeMap, BTreeSet};
+use tfsdk_conventions::collections::OrderBy;
 
 const OPERATION: &str = "x-speakeasy-entity-operation";
 const ENTITY: &str = "x-speakeasy-entity";
@@ -71,7 +72,7 @@ pub fn apply(api: &Api, mut proposals: Vec<Proposal>, sink: &mut Sink) -> Vec<Pr
     remove_claimed(&mut proposals, &entities);
     rename_by_create(api, &mut proposals, &mut named);
     rename_by_schema(api, &mut proposals, &named);
-    proposals.sort_by(|a, b| a.name.cmp(&b.name));
+    proposals.order_by(|a, b| a.name.cmp(&b.name));
     proposals
 }
 

@@ -13,6 +13,7 @@ pub mod singleton;
 use crate::diagnostic::{Code, Diagnostic, Sink};
 use crate::infer::{self, Proposal};
 use crate::model::data::InferredName;
+use tfsdk_conventions::collections::OrderBy;
 
 use crate::lower::reference::{lookup, methods};
 use crate::mapping::{Mapping, Placed, ResourceMapping, Step};
@@ -86,7 +87,7 @@ pub fn select(
         }
     }
     drop_misread_lists(api, mapping, &mut proposals);
-    proposals.sort_by(|a, b| a.name.cmp(&b.name));
+    proposals.order_by(|a, b| a.name.cmp(&b.name));
     proposals
 }
 

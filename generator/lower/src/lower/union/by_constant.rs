@@ -9,6 +9,7 @@ use crate::naming;
 use crate::openapi::Api;
 use crate::source::Tree;
 use std::collections::BTreeSet;
+use tfsdk_conventions::collections::IntoMap;
 
 /// A variant with more values keeps them as an argument, and does not become one variant for each.
 const MAX_VALUES: usize = 2;
@@ -53,7 +54,7 @@ pub fn apply(api: &Api, all: &mut PairedVariants, naming: &Naming<'_>) {
         .into_iter()
         .filter(|one| one.name != one.former)
         .map(|one| (one.name, one.former))
-        .collect();
+        .into_map();
 }
 
 /// The property whose values distinguish the variants.

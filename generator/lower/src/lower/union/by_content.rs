@@ -4,6 +4,7 @@ use super::variant::{Variant, is_numbered};
 use crate::naming;
 use crate::openapi::{Api, Property, Shape};
 use std::collections::{BTreeMap, BTreeSet};
+use tfsdk_conventions::collections::OrderBy;
 
 const MAX_PROPERTIES: usize = 3;
 
@@ -21,7 +22,7 @@ pub fn names(api: &Api, variants: &[Variant]) -> BTreeMap<String, String> {
     let mut taken: BTreeSet<String> = variants.iter().map(|one| one.name.clone()).collect();
     for variant in variants.iter().filter(|one| is_numbered(&one.name)) {
         let mut properties = Vec::from_iter(variant.schema.properties());
-        properties.sort_by_key(|one| (variant_counts[one.name.as_str()], !one.required));
+        properties.order_by_key(|one| (variant_counts[one.name.as_str()], !one.required));
         let is_shared =
             |one: &Property| count > 1 && variant_counts[one.name.as_str()] == variants.len();
         let mut candidates = candidates(api, &properties, is_shared);

@@ -10,6 +10,7 @@ use crate::lower::field::per_body::Shapes;
 use crate::openapi::{Api, Choice, Object, Property, Schema, Shape};
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
+use tfsdk_conventions::collections::OrderBy;
 
 /// A union with more variants becomes a JSON string.
 const MAX_VARIANTS: usize = 60;
@@ -252,7 +253,7 @@ impl PairedVariants {
                 .iter()
                 .flat_map(|variant| variant.schema.properties());
             object.properties.extend(more.cloned());
-            object.properties.sort_by(|a, b| a.name.cmp(&b.name));
+            object.properties.order_by(|a, b| a.name.cmp(&b.name));
             object.properties.dedup_by(|a, b| a.name == b.name);
             Some(Rc::new(Schema {
                 shape: Shape::Object(object),

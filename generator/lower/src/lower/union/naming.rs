@@ -8,6 +8,7 @@ use crate::lower::field::per_body::Shapes;
 use crate::naming::{self, Verb};
 use crate::openapi::Api;
 use std::collections::{BTreeMap, BTreeSet};
+use tfsdk_conventions::collections::IntoMap;
 use tfsdk_conventions::is_listed;
 
 pub struct Naming<'a> {
@@ -54,7 +55,7 @@ fn shortened(variants: &[Variant], renamed: &BTreeMap<String, String>) -> BTreeM
         .map(|all| all.iter().map(|one| one.join("_")).collect());
     let names: Vec<String> = choices.find(are_usable).unwrap_or_default();
     let pairs = titled.iter().map(|one| one.name.clone()).zip(names);
-    pairs.filter(|(old, new)| old != new).collect()
+    pairs.filter(|(old, new)| old != new).into_map()
 }
 
 /// The words of `name` without the `MESSAGES` words. A leading verb goes too if there is one, as in

@@ -7,6 +7,7 @@ use crate::openapi::{Api, Property};
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 use std::mem::discriminant;
+use tfsdk_conventions::collections::IntoMap;
 
 const MAX_COMPARED: usize = 200;
 
@@ -45,7 +46,9 @@ pub fn by_distinct_words(api: &Api, first: &[Variant], others: &mut [Variant]) {
         let words = all.iter().map(|one| Vec::from_iter(one.name.split('_')));
         let short = without_shared(words.collect()).into_iter();
         let names = all.iter().map(|one| one.name.clone());
-        BTreeMap::from_iter(names.zip(short.map(|words| words.join("_"))))
+        names
+            .zip(short.map(|words| words.join("_")))
+            .into_map::<BTreeMap<_, _>>()
     };
     let mut short = distinct(first);
     short.extend(distinct(others));

@@ -11,6 +11,7 @@ use crate::openapi::{Api, Branch, Choice, Object, Schema, Shape, Whole};
 use crate::source::Tree;
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
+use tfsdk_conventions::collections::IntoMap;
 
 /// The names of variants that have no other, by position.
 const ORDINALS: [&str; 10] = [
@@ -175,7 +176,7 @@ fn names(api: &Api, variants: &[Variant], branches: &[Branch]) -> BTreeMap<Strin
         }
         (variant.name.clone(), name)
     });
-    named.collect()
+    named.into_map()
 }
 
 fn of_object(api: &Api, branch: &Branch, index: usize) -> Option<String> {

@@ -7,6 +7,7 @@ use crate::openapi::{Api, Choice, Property, Schema, Shape};
 use crate::source::Tree;
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
+use tfsdk_conventions::collections::OrderBy;
 
 /// Longer titles are sentences, not names.
 const LONGEST: usize = 40;
@@ -37,7 +38,7 @@ pub fn with(side: &Rc<Schema>, more: impl IntoIterator<Item = Property>) -> Rc<S
         && let Shape::Object(object) = &mut Rc::make_mut(&mut extended).shape
     {
         object.properties.extend(new);
-        object.properties.sort_by(|a, b| a.name.cmp(&b.name));
+        object.properties.order_by(|a, b| a.name.cmp(&b.name));
     }
     extended
 }

@@ -7,6 +7,7 @@ use crate::model::{
 };
 use std::collections::BTreeMap;
 use tfsdk_conventions::Template;
+use tfsdk_conventions::collections::{IntoMap, OrderBy};
 
 /// A type of any kind, with its arguments and its first request.
 pub struct Subject<'a> {
@@ -145,7 +146,7 @@ impl<'a> Parents<'a> {
             let own = Prefix::of_object(resource).filter(|path| admits(resource, path));
             own.map(move |path| (name.as_str(), resource, path))
         }));
-        paths.sort_by_key(|(name, resource, path)| {
+        paths.order_by_key(|(name, resource, path)| {
             let operations = &resource.operations;
             (
                 !path.identifies(resource),
@@ -161,7 +162,7 @@ impl<'a> Parents<'a> {
             .map(|(name, _, path)| (path.shape, (name, path.attributes)));
         Self {
             provider,
-            by_path: paths.collect(),
+            by_path: paths.into_map(),
         }
     }
 
@@ -217,7 +218,7 @@ impl<'a> Parents<'a> {
                 && subject.needs(name);
             is_parent.then(|| (name, reference.target()))
         };
-        names.into_iter().filter_map(parent).collect()
+        names.into_iter().filter_map(parent).into_map()
     }
 
     /// The nearest resource whose path is a prefix of that of `resource`.

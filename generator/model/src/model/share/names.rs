@@ -5,6 +5,7 @@ use super::Object;
 use crate::model::{AttributeMap, Presence, Provider};
 use crate::naming;
 use std::collections::{BTreeMap, BTreeSet, HashMap, HashSet};
+use tfsdk_conventions::collections::OrderBy;
 
 /// With a number added, a name still fits a module name that needs no digest.
 const LONGEST: usize = 52;
@@ -68,7 +69,7 @@ impl Walk {
 /// by their first owner and attribute.
 pub fn assign(provider: &str, objects: &BTreeMap<usize, Object>, locked: &Names) -> Names {
     let mut shared = Vec::from_iter(objects.iter().filter(|(_, one)| one.uses > 1));
-    shared.sort_by_key(|(_, one)| one.order);
+    shared.order_by_key(|(_, one)| one.order);
     let mut claims: BTreeMap<String, usize> = BTreeMap::new();
     for name in shared.iter().filter_map(|(_, one)| documented(one)) {
         *claims.entry(name).or_default() += 1;

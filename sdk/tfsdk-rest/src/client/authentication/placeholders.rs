@@ -12,6 +12,7 @@ use crate::wire::request::path::encode;
 use std::collections::BTreeMap;
 use tfsdk::value::json::Json;
 use tfsdk_conventions::Template;
+use tfsdk_conventions::collections::IntoMap;
 
 /// What each `{name}` stands for; `None` for an argument that is not set.
 #[derive(Clone, Default)]
@@ -82,14 +83,14 @@ impl Placeholders {
     pub(super) fn map(&self, convert: impl Fn(&str) -> Option<String>) -> Self {
         let all = self.0.iter();
         let all = all.map(|(name, value)| (*name, value.as_deref().and_then(&convert)));
-        Self(all.collect())
+        Self(all.into_map())
     }
 
     /// The same with the empty string for each argument that is not set.
     pub(super) fn or_empty(&self) -> Self {
         let all = self.0.iter();
         let all = all.map(|(name, value)| (*name, Some(value.clone().unwrap_or_default())));
-        Self(all.collect())
+        Self(all.into_map())
     }
 
     /// The path `template` with each value as one segment; `None` if one is not set, or would lead to another path.

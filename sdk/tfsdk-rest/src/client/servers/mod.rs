@@ -11,8 +11,8 @@ use crate::declaration::{Provider, Server, Variable};
 use crate::failure::Failure;
 use std::collections::BTreeMap;
 use tfsdk::Value;
-use tfsdk::collect::IntoMap as _;
 use tfsdk_conventions::Template;
+use tfsdk_conventions::collections::IntoMap;
 
 /// The inputs from which server URLs are resolved.
 #[derive(Clone, Copy)]

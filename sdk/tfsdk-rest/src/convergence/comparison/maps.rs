@@ -14,7 +14,7 @@ use crate::convergence::memory::Fact;
 use crate::declaration::Kind;
 use std::collections::{BTreeMap, BTreeSet};
 use tfsdk::Value;
-use tfsdk::collect::IntoMap as _;
+use tfsdk_conventions::collections::IntoMap;
 use tfsdk_conventions::stamp;
 
 type Entries = BTreeMap<String, Value>;

@@ -28,6 +28,7 @@ use keys::OBJECT;
 use std::collections::BTreeMap;
 use tfsdk::Value;
 use tfsdk::value::json::Json;
+use tfsdk_conventions::collections::IntoMap;
 
 /// For each key, a JSON object of facts.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -37,7 +38,7 @@ pub(crate) struct Memory(BTreeMap<String, Json>);
 impl Memory {
     pub(crate) fn decode(json: Json) -> Self {
         match json {
-            Json::Object(facts) => Self(facts.into_iter().collect()),
+            Json::Object(facts) => Self(facts.into_map()),
             _ => Self::default(),
         }
     }
@@ -79,7 +80,7 @@ impl Memory {
     /// The values that the server has chosen for omitted arguments, by their keys.
     pub(crate) fn defaults(&self) -> BTreeMap<String, Json> {
         let default = |key: &String| Some((key.clone(), self.get(key, Fact::Default)?.clone()));
-        self.0.keys().filter_map(default).collect()
+        self.0.keys().filter_map(default).into_map()
     }
 
     pub(crate) fn mark_blanks_omitted(&mut self) {

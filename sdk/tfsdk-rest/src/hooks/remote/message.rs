@@ -5,6 +5,7 @@ use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 use http::header::{HeaderName, HeaderValue};
 use tfsdk::{AttributePath, Step, Type, Value};
+use tfsdk_conventions::collections::IntoMap;
 
 pub(super) const MALFORMED: &str = "the crate's SDK does not fit this `gen`; run `gen provider`";
 
@@ -163,8 +164,8 @@ fn decode_tagged(json: &Json) -> Option<Value> {
     Some(match (kind.as_str()?, content) {
         ("list", Json::Array(all)) => Value::List(all.iter().map(decode).collect()),
         ("set", Json::Array(all)) => Value::Set(all.iter().map(decode).collect()),
-        ("map", Json::Object(all)) => Value::Map(all.iter().map(member).collect()),
-        ("object", Json::Object(all)) => Value::Object(all.iter().map(member).collect()),
+        ("map", Json::Object(all)) => Value::Map(all.iter().map(member).into_map()),
+        ("object", Json::Object(all)) => Value::Object(all.iter().map(member).into_map()),
         ("dynamic", Json::Array(typed)) => {
             let ty = Type::from_json(typed.first()?.as_str()?.as_bytes()).ok()?;
             Value::Dynamic(Box::new((ty, decode(typed.get(1)?))))

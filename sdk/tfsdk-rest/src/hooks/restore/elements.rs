@@ -8,6 +8,7 @@ use crate::declaration::{Equality, Kind};
 use crate::hooks::Json;
 use crate::value::{declared, places};
 use std::collections::BTreeSet;
+use tfsdk_conventions::collections::OrderBy;
 
 /// What the conversions make of one stored element.
 #[derive(Clone)]
@@ -184,7 +185,7 @@ impl Merge<'_> {
     /// Keeps the server's order if `from` hides it, as a map does. New elements then come last.
     fn in_stored_order(&self, site: &Site, entries: Vec<Entry>) -> Vec<Entry> {
         let mut sorted = entries.clone();
-        sorted.sort_by_key(|(old, _)| old.unwrap_or(usize::MAX));
+        sorted.order_by_key(|(old, _)| old.unwrap_or(usize::MAX));
         if sorted != entries && self.lists_read_alike(site, &values(&sorted), &values(&entries)) {
             sorted
         } else {

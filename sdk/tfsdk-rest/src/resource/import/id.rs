@@ -16,6 +16,7 @@ use crate::wire::location;
 use crate::wire::request::{argument, parameter_attribute, path};
 use tfsdk::Value;
 use tfsdk_conventions::Template;
+use tfsdk_conventions::collections::OrderBy;
 
 /// The addresses of the attributes in an import ID, with their values.
 pub(super) type Parts = Vec<(String, Value)>;
@@ -89,7 +90,7 @@ fn parse_any(resource: &Resource, id: &str) -> Result<Parts, Failure> {
         return parse_template(resource, binding.import_id, id);
     }
     let mut templates = [&[binding.import_id], binding.other_import_ids].concat();
-    templates.sort_by_key(|template| {
+    templates.order_by_key(|template| {
         let placeholder_length: usize =
             names_in(template).map(|name| name.len() + "{}".len()).sum();
         std::cmp::Reverse(template.len() - placeholder_length)

@@ -22,6 +22,7 @@ use crate::resource::write;
 use crate::value::{changed, member};
 use crate::wire::request::{Phase, View, is_json_patch, is_merge_patch};
 use std::collections::{BTreeMap, BTreeSet};
+use tfsdk_conventions::collections::IntoMap;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Cause {
@@ -59,7 +60,7 @@ pub(super) fn causes(
     if written.content.phase == Phase::Create {
         return missed
             .map(|attribute| (attribute.name, Cause::NotStored))
-            .collect();
+            .into_map();
     }
     let before = before::before_writes(written.resource, written.exchange);
     let case = Case {

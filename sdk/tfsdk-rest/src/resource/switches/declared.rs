@@ -13,6 +13,7 @@ use crate::value::{at, planned_at, put_into};
 use crate::wire::request::Phase;
 use std::collections::BTreeSet;
 use tfsdk::Value;
+use tfsdk_conventions::collections::IntoMap;
 
 fn all(binding: &Binding) -> impl Iterator<Item = &'static Switch> + use<> {
     binding.then.iter().filter_map(|then| match then {
@@ -58,7 +59,7 @@ pub(super) fn switched_addresses(resource: &RestResource, phase: Phase) -> BTree
 pub(crate) fn switched_values(binding: &Binding, object: &Value) -> Values {
     let named = all(binding).flat_map(|switch| switch.sets.iter().chain(switch.requires));
     let values = named.map(|(address, _)| (*address, planned_at(object, address).clone()));
-    values.collect()
+    values.into_map()
 }
 
 /// Whether a switch sends the attribute at the end of `chain`, which lists the attributes from the top level down to it.

@@ -12,6 +12,7 @@ use crate::declaration::{Attribute, Switch, Switched};
 use crate::value::{View, declared, equal, from_text, is_zero};
 use std::collections::{BTreeMap, BTreeSet};
 use tfsdk::Value;
+use tfsdk_conventions::collections::IntoMap;
 
 /// Values by the dotted addresses of their attributes.
 pub(crate) type Values = BTreeMap<&'static str, Value>;
@@ -107,7 +108,7 @@ impl Routes {
                 }
                 constant => Some((address, self.constant(address, constant))),
             });
-        effects.collect()
+        effects.into_map()
     }
 
     /// The shortest route, or `None`. It has no switch that only sets attributes outside of `goal`.

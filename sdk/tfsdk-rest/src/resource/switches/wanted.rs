@@ -17,6 +17,7 @@ use crate::wire::request::{Content, Decision, Phase};
 use std::borrow::Cow;
 use tfsdk::Value;
 use tfsdk::value::json::Json;
+use tfsdk_conventions::collections::OrderBy;
 
 /// Adds to `due`, the follow-up requests of a write, the switch for each value that changes. Sorts `due` in the
 /// declaration's order.
@@ -45,7 +46,7 @@ pub(crate) fn add_switches(
             });
         }
     }
-    due.sort_by_key(|follow_up| position_of(resource.declaration, follow_up.operation));
+    due.order_by_key(|follow_up| position_of(resource.declaration, follow_up.operation));
 }
 
 /// The switched values that the configuration asks for, with null for those that the plan removes.

@@ -10,6 +10,7 @@ use super::Write;
 use crate::declaration::{Attribute, Body};
 use crate::wire;
 use crate::wire::request::{Phase, carries, kind};
+use tfsdk_conventions::collections::OrderBy;
 use tfsdk_conventions::id;
 
 /// The changes that are still to be sent: `now` in the next request, and `later` in those after it. Both lists are
@@ -39,7 +40,7 @@ pub(super) fn next(write: Write<'_>, sent: &[&Attribute]) -> Batch {
     // `false` sorts first. So the variants of a `oneOf` come first, and keys last, since a new key changes the path of
     // later requests. An attribute that is named like a key, such as `name`, comes just before the keys.
     let identity = wire::identity(write.resource.declaration);
-    changes.sort_by_key(|attribute| {
+    changes.order_by_key(|attribute| {
         let is_key = identity.contains(&attribute.name);
         let is_variant = attribute.is_form();
         (!is_variant, is_key, id::is_name(attribute.name))

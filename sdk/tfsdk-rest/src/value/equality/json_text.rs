@@ -5,6 +5,7 @@ use crate::value::{decode_quietly, untyped};
 use std::collections::BTreeMap;
 use tfsdk::Value;
 use tfsdk::value::json::Json;
+use tfsdk_conventions::collections::IntoMap;
 use tfsdk_conventions::stamp;
 
 /// The canonical text of `json`, with sorted keys. JSON null becomes Terraform's null.
@@ -40,7 +41,7 @@ fn sorted(json: Json) -> Json {
         Json::Array(elements) => elements.into_iter().map(sorted).collect(),
         Json::Object(members) => {
             let members = members.into_iter().map(|(name, one)| (name, sorted(one)));
-            BTreeMap::from_iter(members).into_iter().collect()
+            members.into_map::<BTreeMap<_, _>>().into_iter().collect()
         }
         single => single,
     }
@@ -50,7 +51,7 @@ fn sorted(json: Json) -> Json {
 fn part(expected: &Json, response: Json) -> Json {
     match (expected, response) {
         (Json::Object(expected), Json::Object(members)) => {
-            let mut members: BTreeMap<_, _> = members.into_iter().collect();
+            let mut members: BTreeMap<_, _> = members.into_map();
             let found = expected.iter().filter_map(|(name, expected)| {
                 match members.remove(name) {
                     Some(member) => Some(part(expected, member)),

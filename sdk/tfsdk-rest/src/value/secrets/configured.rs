@@ -15,6 +15,7 @@ use std::collections::BTreeMap;
 use std::ops::Range;
 use std::sync::Arc;
 use tfsdk::{AttributePath, Step, Value};
+use tfsdk_conventions::collections::OrderBy;
 
 /// A shorter value occurs in any text by chance.
 const SHORTEST: usize = 4;
@@ -86,7 +87,7 @@ impl Configured {
             );
         }
         // The longest first, since a value may start with another.
-        all.sort_by_key(|(range, _)| (range.start, std::cmp::Reverse(range.end)));
+        all.order_by_key(|(range, _)| (range.start, std::cmp::Reverse(range.end)));
         let mut merged: Vec<(Range<usize>, &[AttributePath])> = Vec::new();
         for (range, places) in all {
             match merged.last_mut() {

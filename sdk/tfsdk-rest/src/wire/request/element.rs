@@ -9,6 +9,7 @@ use crate::declaration::{Attribute, Equality, Operation};
 use crate::failure::Failure;
 use crate::value::{declared, pointer};
 use tfsdk::value::json::Json;
+use tfsdk_conventions::collections::IntoMap;
 use tfsdk_conventions::placeholder::ElementEdit;
 
 /// The write of an element, as if it were an object of its own.
@@ -120,7 +121,7 @@ impl Rewrite for Conversions<'_> {
         let own = all
             .into_iter()
             .filter_map(|(place, value)| Some((place.strip_prefix(&element)?.to_owned(), value)));
-        own.collect()
+        own.into_map()
     }
 
     fn is_beyond_attributes(&self) -> bool {

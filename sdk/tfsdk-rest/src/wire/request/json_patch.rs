@@ -9,6 +9,7 @@ use crate::value::secrets::mask;
 use crate::value::{member, pointer, projection};
 use tfsdk::Value;
 use tfsdk::value::json::Json;
+use tfsdk_conventions::collections::OrderBy;
 
 /// The JSON Patch that turns the prior object into the wanted one. `add` replaces a member of an object, but
 /// inserts into an array (RFC 6902, 4.1), so an element that exists gets `replace`.
@@ -73,8 +74,8 @@ pub(super) fn commands(
         remove_constants(&former, around, &mut commands);
     }
     // Each of these moves the elements behind it.
-    new_elements.sort_by_key(|(index, ..)| *index);
-    removed_elements.sort_by_key(|(index, _)| std::cmp::Reverse(*index));
+    new_elements.order_by_key(|(index, ..)| *index);
+    removed_elements.order_by_key(|(index, _)| std::cmp::Reverse(*index));
     for (_, path, value) in new_elements {
         commands.push(command("add", path, Some(value)));
     }

@@ -11,6 +11,7 @@ use super::matching::Fits;
 use super::template::{coarse, project, shape};
 use crate::Value;
 use std::collections::{BTreeMap, HashMap, HashSet};
+use tfsdk_conventions::collections::OrderBy;
 
 /// Above this many shapes, elements are first grouped by the parts that all templates know.
 const SHAPES: usize = 4;
@@ -77,7 +78,7 @@ impl Fits {
         }
         // Classes are numbered as they are found, so the order must not depend on hashes.
         let mut groups: Vec<_> = groups.into_values().collect();
-        groups.sort_by_key(|(pending, _)| pending.first().map(|(position, ..)| *position));
+        groups.order_by_key(|(pending, _)| pending.first().map(|(position, ..)| *position));
         for (pending, places) in groups {
             self.add(pending, candidates, &places);
         }

@@ -2,8 +2,8 @@
 //! templates with the candidates that may fit them.
 
 use crate::Value;
-use crate::collect::IntoMap as _;
 use std::collections::BTreeMap;
+use tfsdk_conventions::collections::IntoMap;
 
 /// The attributes at which some template is unknown. All elements of a collection share one mask.
 #[derive(Debug, Default)]

@@ -3,8 +3,8 @@
 
 use super::fit_set;
 use crate::Value;
-use crate::collect::IntoMap as _;
 use std::collections::BTreeMap;
+use tfsdk_conventions::collections::IntoMap;
 
 /// Replaces each set that is not wholly known with an unknown. Set elements have no position, so such a set cannot be
 /// part of a hash key.

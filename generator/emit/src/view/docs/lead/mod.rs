@@ -21,6 +21,7 @@ use crate::view::name::without_prefix;
 use grammar::{inflected, with_article};
 use std::collections::{BTreeMap, HashSet};
 use tfsdk_conventions::Template;
+use tfsdk_conventions::collections::IntoMap;
 use tfsdk_conventions::id;
 use vocabulary::Vocabulary;
 
@@ -47,7 +48,7 @@ impl<'a> Leads<'a> {
                 leads.phrase(leads.short(name), &one.description, &one.reasons),
             )
         };
-        leads.nouns = provider.resources.iter().map(noun).collect();
+        leads.nouns = provider.resources.iter().map(noun).into_map();
         leads
     }
 

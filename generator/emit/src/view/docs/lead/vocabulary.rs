@@ -4,6 +4,7 @@ use super::grammar::stems;
 use crate::model::Provider;
 use crate::naming;
 use std::collections::{BTreeMap, HashMap, HashSet};
+use tfsdk_conventions::collections::IntoMap;
 use tfsdk_conventions::is_listed;
 
 /// The words of a title that name no product.
@@ -184,5 +185,5 @@ fn spellings(provider: &Provider) -> BTreeMap<&str, &str> {
         let is_proper = *count > 2 && all.iter().all(|(_, one)| *one != word);
         (has_inner_capital(spelled) || is_proper).then_some((word, *spelled))
     });
-    best.collect()
+    best.into_map()
 }

@@ -7,6 +7,7 @@ use crate::model::{
 };
 use serde_json::{Value as Json, json};
 use std::collections::HashSet;
+use tfsdk_conventions::collections::OrderBy;
 
 /// How deep inside objects the value may be.
 const DEPTH: usize = 3;
@@ -83,7 +84,7 @@ fn candidates(attributes: &AttributeMap) -> Vec<(&String, &Attribute)> {
         .iter()
         .filter(|(name, one)| can_change(one) && !selectors.contains(name) && !selects_variant(one))
         .collect();
-    candidates.sort_by_key(|(name, one)| {
+    candidates.order_by_key(|(name, one)| {
         (
             one.returned == Returned::Never,
             one.has_canonical_form(),

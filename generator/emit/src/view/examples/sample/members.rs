@@ -3,6 +3,7 @@
 use super::{Sample, nth};
 use crate::model::{Attribute, AttributeMap, Fact, Kind, Presence, Returned, Sent, Validator};
 use std::collections::{BTreeMap, HashSet};
+use tfsdk_conventions::collections::OrderBy;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Member {
@@ -158,7 +159,7 @@ impl<'a> Chosen<'a> {
         };
         // In the order of the rule.
         let mut open: Vec<&str> = names.iter().copied().filter(is_open).collect();
-        open.sort_by_key(|&name| {
+        open.order_by_key(|&name| {
             let one = &self.attributes[name];
             (
                 requires_mixed_scalar(one),

@@ -11,6 +11,7 @@ use crate::openapi::{Api, Choice, JoinKind, Joined, Scalars, reference};
 use crate::source::{Position, Tree};
 use std::cmp::Ordering;
 use std::collections::HashSet;
+use tfsdk_conventions::collections::OrderBy;
 
 /// Merges the `allOf` members of `node` into `schema`. `stack` is the stack of schemas being read.
 pub fn all_of(api: &Api, schema: &mut Schema, node: &Tree, stack: &mut Vec<Position>) {
@@ -411,7 +412,7 @@ pub(crate) fn merge_by_name(
     mut properties: Vec<Property>,
 ) -> Vec<Property> {
     // The sort is stable, so earlier schemas stay first.
-    properties.sort_by(|a, b| a.name.cmp(&b.name));
+    properties.order_by(|a, b| a.name.cmp(&b.name));
     let same = properties.chunk_by(|a, b| a.name == b.name);
     same.filter_map(|same| {
         let places = same.iter().map(|property| property.schema.clone());

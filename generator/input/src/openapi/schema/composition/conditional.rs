@@ -6,6 +6,7 @@ use crate::openapi::schema::{Object, Property, Schema, Shape, read as schema};
 use crate::openapi::{Api, JoinKind};
 use crate::source::{Position, Tree};
 use std::collections::HashSet;
+use tfsdk_conventions::collections::OrderBy;
 
 /// Adds to `target` the conditional properties that it lacks. Does nothing for an inline `allOf` member: its conditions
 /// are read with the enclosing schema, where all properties are known.
@@ -51,7 +52,7 @@ pub fn read(api: &Api, target: &mut Schema, node: &Tree, stack: &mut Vec<Positio
         property.required = required.contains(&property.name);
     }
     object.properties.extend(found);
-    object.properties.sort_by(|a, b| a.name.cmp(&b.name));
+    object.properties.order_by(|a, b| a.name.cmp(&b.name));
 }
 
 /// The schemas that hold under a condition, also those of the members of `allOf` that are written here.

@@ -4,6 +4,7 @@ use crate::diagnostic::Severity;
 use crate::openapi::{Api, Property, Schema, Shape, reference};
 use crate::source::{Position, Tree};
 use foldhash::HashSet;
+use tfsdk_conventions::collections::OrderBy;
 
 /// The properties in `node`, which is at `place`, sorted by name.
 pub fn read(place: &Position, node: Option<&Tree>, required: &[String]) -> Vec<Property> {
@@ -16,7 +17,7 @@ pub fn read(place: &Position, node: Option<&Tree>, required: &[String]) -> Vec<P
             schema: place.child(name),
         })
         .collect();
-    properties.sort_by(|a, b| a.name.cmp(&b.name));
+    properties.order_by(|a, b| a.name.cmp(&b.name));
     properties.dedup_by(|a, b| a.name == b.name);
     properties
 }

@@ -12,6 +12,7 @@
 use crate::openapi::schema::{Schema, Shape};
 use crate::source::Tree;
 use std::collections::BTreeMap;
+use tfsdk_conventions::collections::IntoMap;
 
 /// Labels by the digits of their number.
 pub type Labels = BTreeMap<String, String>;
@@ -39,7 +40,7 @@ impl Schema {
         let stored = self.extensions.get(LABELS).map(Tree::members);
         let rows = stored.unwrap_or_default().iter();
         rows.filter_map(|(digits, label)| Some((digits.to_string(), label.as_str()?.to_owned())))
-            .collect()
+            .into_map()
     }
 }
 
@@ -94,17 +95,19 @@ fn of_extensions(node: &Tree) -> Option<Labels> {
                 return None;
             }
             let pairs = named.zip(names);
-            pairs.filter_map(|(value, name)| row(value, name)).collect()
+            pairs
+                .filter_map(|(value, name)| row(value, name))
+                .into_map()
         }
         Some(Tree::Object(names)) => names
             .iter()
             .filter_map(|(digits, name)| Some((digits.to_string(), name_in(name)?)))
-            .collect(),
+            .into_map(),
         _ => {
             let entries = node.get("x-ms-enum")?.list("values").iter();
             entries
                 .filter_map(|entry| row(entry.get("value")?, entry))
-                .collect()
+                .into_map()
         }
     };
     (!labels.is_empty()).then_some(labels)

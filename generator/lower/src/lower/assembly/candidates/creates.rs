@@ -17,6 +17,7 @@ use crate::naming::{Verb, verbs};
 use crate::openapi::{self, Api, Method, Shape};
 use crate::source::Position;
 use std::collections::HashMap;
+use tfsdk_conventions::collections::OrderBy;
 
 /// A noun or a schema with more creates elsewhere is too general to match.
 const MAX_ELSEWHERE: usize = 8;
@@ -77,7 +78,7 @@ impl<'a> Creates<'a> {
         };
         let mut creates: Vec<&Operation<'_>> = self.operations.beside(delete);
         creates.retain(is_conventional);
-        creates.sort_by_key(|create| {
+        creates.order_by_key(|create| {
             (
                 create.documented.deprecated,
                 create.meaning.verb != Verb::Create,

@@ -11,6 +11,7 @@ use crate::model::{Confirmation, Provider};
 use crate::naming::{self, Verb};
 use crate::openapi::{self, Api, Method, Shape};
 use std::collections::{BTreeMap, BTreeSet};
+use tfsdk_conventions::collections::OrderBy;
 
 pub struct Family<'a> {
     /// Its read, list, update and delete.
@@ -138,7 +139,7 @@ impl<'a> Operations<'a> {
             .unused()
             .filter(|operation| self.deletes_object(operation))
             .collect();
-        deletes.sort_by_key(|delete| {
+        deletes.order_by_key(|delete| {
             (
                 delete.documented.deprecated,
                 delete.documented.method != Method::Delete,

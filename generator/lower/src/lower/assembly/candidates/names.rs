@@ -9,6 +9,7 @@ use crate::model::Provider;
 use crate::naming;
 use crate::openapi::Api;
 use std::collections::BTreeSet;
+use tfsdk_conventions::collections::OrderBy;
 
 /// The names that are taken. An entry with the name of another proposal would change that one.
 pub struct Names(BTreeSet<String>);
@@ -74,7 +75,7 @@ pub fn kinds(api: &Api, family: &Family<'_>) -> Vec<(Option<String>, Vec<usize>)
     // A singleton is one object, however many operations write it.
     if family.key.is_none() && !family.creates.is_empty() {
         let mut creates = family.creates.clone();
-        creates.sort_by_key(|create| fields::request(&api.operations[*create]).is_none());
+        creates.order_by_key(|create| fields::request(&api.operations[*create]).is_none());
         return vec![(None, creates)];
     }
     let of_item = nouns(api, item);

@@ -5,6 +5,7 @@ use crate::infer::evidence::fields::Object;
 use crate::infer::{self, Form, Proposal};
 use crate::openapi::{Api, Operation};
 use std::collections::BTreeMap;
+use tfsdk_conventions::collections::IntoMap;
 
 /// For each operation index, whether the operation belongs to no complete resource.
 pub fn searchable_operations(api: &Api, proposals: &[Proposal]) -> Vec<bool> {
@@ -18,7 +19,7 @@ pub fn searchable_operations(api: &Api, proposals: &[Proposal]) -> Vec<bool> {
     let creates: BTreeMap<_, _> = proposals
         .iter()
         .filter_map(|one| Some((shape(one.create?), one.create?)))
-        .collect();
+        .into_map();
     let is_duplicate = |index: usize| creates.get(&shape(index)).is_some_and(|own| *own != index);
     let mut open = Vec::from_iter((0..api.operations.len()).map(|index| !is_duplicate(index)));
     open[crate::infer::proposable(api).len()..].fill(false);

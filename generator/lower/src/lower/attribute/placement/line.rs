@@ -13,6 +13,7 @@ use crate::model::{Attribute, Kind};
 use crate::naming;
 use crate::openapi::{Api, Schema};
 use std::rc::Rc;
+use tfsdk_conventions::collections::OrderBy;
 
 /// Where responses and requests have a value.
 #[derive(Clone, PartialEq)]
@@ -64,7 +65,7 @@ impl<'a> Line<'a> {
                 ..Self::default()
             }
         }));
-        lines.sort_by_key(|line| line.undocumented.is_none());
+        lines.order_by_key(|line| line.undocumented.is_none());
         let mut left = shapes.clone();
         for line in &mut lines {
             if line.undocumented.is_some() {

@@ -22,6 +22,7 @@ use super::{Index, Row, Site};
 use crate::lower::field::Fields;
 use crate::lower::field::per_body::Shapes;
 use crate::openapi::{Api, Schema};
+use tfsdk_conventions::collections::OrderBy;
 
 pub struct Table<'a> {
     pub api: &'a Api,
@@ -54,7 +55,7 @@ impl<'a> Table<'a> {
     pub fn into_fields(self) -> (Fields, Vec<(String, String)>) {
         let rows = self.rows.into_iter().chain(self.reserved);
         let mut fields: Vec<_> = rows.map(Row::into_field).collect();
-        fields.sort_by(|left, right| left.wire.cmp(&right.wire));
+        fields.order_by(|left, right| left.wire.cmp(&right.wire));
         (Fields(fields), self.dropped)
     }
 

@@ -16,6 +16,7 @@ use crate::model::{
 use crate::openapi::{Api, Location, Property, Shape};
 use serde_json::{Map, Value as Json, json};
 use std::collections::BTreeSet;
+use tfsdk_conventions::collections::{IntoMap, OrderBy};
 use tfsdk_conventions::id;
 use tfsdk_conventions::placeholder::{self, ElementEdit, SPREAD};
 
@@ -232,7 +233,7 @@ impl Binder<'_, '_> {
                     let value = self.stated_json(one, &below(&key));
                     (self.stated_text(key), value)
                 });
-                Json::Object(all.collect())
+                Json::Object(all.into_map())
             }
             other => other,
         }
@@ -378,7 +379,7 @@ impl Binder<'_, '_> {
         let mut object = Map::new();
         let mut properties = Vec::from_iter(properties);
         // A required property identifies the element before an optional one.
-        properties.sort_by_key(|one| !one.required);
+        properties.order_by_key(|one| !one.required);
         for property in properties {
             let (name, schema) = (&property.name, infer::flat(self.api, &property.schema));
             let mut members = self.list.members.iter();

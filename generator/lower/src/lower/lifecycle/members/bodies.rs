@@ -16,6 +16,7 @@ use crate::openapi::{Api, Method, Operation, Property, Schema, Shape};
 use crate::source::Position;
 use serde_json::Value as Json;
 use std::collections::{BTreeMap, BTreeSet};
+use tfsdk_conventions::collections::IntoMap;
 use tfsdk_conventions::id;
 use tfsdk_conventions::placeholder::{self, ElementEdit, OTHERS};
 
@@ -57,7 +58,9 @@ impl<'a> Names<'a> {
         let noun = naming::singular(list);
         let last_word = noun.rsplit('_').next().unwrap_or_default().to_owned();
         let bound = parent.bound.iter();
-        let mut parents = BTreeMap::from_iter(bound.map(|(name, one)| (snake(name), one.clone())));
+        let mut parents: BTreeMap<_, _> = bound
+            .map(|(name, one)| (snake(name), one.clone()))
+            .into_map();
         parents.retain(|name, _| !id::IN_PATHS.contains(&name.as_str()) && *name != key);
         let own = infer::parameters(&parent.read.path).pop();
         if let Some(attribute) = own.and_then(|name| parent.bound.get(&name)) {

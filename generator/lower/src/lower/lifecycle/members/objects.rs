@@ -13,6 +13,7 @@ use crate::mapping::{MembersMapping, OperationMapping};
 use crate::model::{AttributeMap, Then};
 use crate::openapi::{Method, Property, Schema, Shape};
 use std::rc::Rc;
+use tfsdk_conventions::collections::OrderBy;
 use tfsdk_conventions::placeholder::{self, ElementEdit};
 
 /// The schemas of an element.
@@ -198,5 +199,5 @@ pub(super) fn extend(schema: &mut Schema, properties: Vec<Property>) {
             None => object.properties.push(new),
         }
     }
-    object.properties.sort_by(|a, b| a.name.cmp(&b.name));
+    object.properties.order_by(|a, b| a.name.cmp(&b.name));
 }

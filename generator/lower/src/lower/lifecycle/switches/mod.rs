@@ -25,6 +25,7 @@ use crate::model::{
 use crate::openapi::Operation;
 use std::borrow::Cow;
 use std::collections::BTreeSet;
+use tfsdk_conventions::collections::IntoMap;
 
 /// The address before `rename` of the attribute that a key of `sets` or `requires` means.
 fn resolve(entry: &ResourceMapping, attributes: &AttributeMap, path: &str) -> Option<String> {
@@ -106,7 +107,7 @@ fn as_stated(
         }
         Some((found?, value.value.clone()))
     };
-    switch.sets = stated.sets.iter().filter_map(&mut resolved).collect();
+    switch.sets = stated.sets.iter().filter_map(&mut resolved).into_map();
     for (address, value) in stated.requires.iter().flatten().filter_map(resolved) {
         switch.requires.entry(address).or_default().push(value);
     }

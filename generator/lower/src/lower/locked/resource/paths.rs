@@ -17,6 +17,7 @@ use crate::mapping::keys::ResourceKey;
 use crate::mapping::{OperationMapping, ResourceMapping};
 use crate::model::{AttributeMap, Operation, Resource};
 use std::collections::BTreeMap;
+use tfsdk_conventions::collections::IntoMap;
 use tfsdk_conventions::suggestion::Suggestion;
 
 /// Fills the paths of all requests of `resource` as the lock does.
@@ -80,7 +81,7 @@ fn written(attempt: Attempt<'_>, call: &Operation) -> BTreeMap<String, String> {
         .into_iter()
         .flat_map(ResourceMapping::calls);
     let all = steps.filter_map(|step| Some(stated_path::bound(Some(step), documented?)));
-    all.flatten().collect()
+    all.flatten().into_map()
 }
 
 /// Whether the mapping writes an attribute into the read's path that the locked read lacks.

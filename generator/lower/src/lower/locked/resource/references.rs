@@ -9,6 +9,7 @@ use crate::lower::locked::attribute::Renames;
 use crate::lower::locked::role;
 use crate::model::{Resource, Sign};
 use std::collections::BTreeMap;
+use tfsdk_conventions::collections::IntoMap;
 
 pub fn rename(resource: &mut Resource, renames: &Renames) {
     if renames.is_empty() {
@@ -47,7 +48,7 @@ fn rename_keys<T>(by_address: &mut BTreeMap<String, T>, renames: &Renames) {
     let entries = std::mem::take(by_address).into_iter();
     *by_address = entries
         .map(|(address, value)| (renames.apply(&address), value))
-        .collect();
+        .into_map();
 }
 
 /// Removes the references to attributes that the resource lacks.

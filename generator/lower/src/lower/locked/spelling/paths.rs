@@ -18,6 +18,7 @@ use crate::naming;
 use crate::openapi::{Api, Location, Method, Operation};
 use std::collections::{BTreeMap, BTreeSet};
 use tfsdk_conventions::Template;
+use tfsdk_conventions::collections::OrderBy;
 
 /// A parameter of a path of the document.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord)]
@@ -52,7 +53,7 @@ pub fn restore(api: &mut Api, mapping: &Mapping, previous: &Provider) {
     }
     // Lookups rely on the order by path, which the new names may have changed.
     api.operations
-        .sort_by(|a, b| (&a.path, a.method).cmp(&(&b.path, b.method)));
+        .order_by(|a, b| (&a.path, a.method).cmp(&(&b.path, b.method)));
 }
 
 impl Names {

@@ -10,6 +10,7 @@ use crate::openapi::{Api, Property, Shape};
 use crate::source::Position;
 use serde_json::Value;
 use std::rc::Rc;
+use tfsdk_conventions::collections::OrderBy;
 
 /// What later passes need to know of the envelopes.
 #[derive(Default)]
@@ -39,7 +40,7 @@ impl Envelopes {
             {
                 let arguments = options.iter().filter(|one| constant(api, one).is_none());
                 object.properties.extend(arguments.cloned());
-                object.properties.sort_by(|a, b| a.name.cmp(&b.name));
+                object.properties.order_by(|a, b| a.name.cmp(&b.name));
             }
         }
     }

@@ -3,6 +3,7 @@
 
 use super::Way;
 use crate::model::{Authentication, KeyLocation};
+use tfsdk_conventions::collections::OrderBy;
 
 /// The most credentials in one combination.
 const MAX_COMBINED: usize = 5;
@@ -32,7 +33,7 @@ pub fn added(ways: &[Way], alternatives: Vec<Vec<String>>) -> Vec<Vec<String>> {
         all.extend(longer);
     }
     all.retain(|names| !names.is_empty());
-    all.sort_by_key(|names| std::cmp::Reverse(names.len()));
+    all.order_by_key(|names| std::cmp::Reverse(names.len()));
     all
 }
 

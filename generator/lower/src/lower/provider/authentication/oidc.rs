@@ -4,6 +4,7 @@ use super::{Access, Way};
 use crate::mapping::{ProviderMapping, Variables};
 use crate::model::{Authentication, Flow, Oidc, Provider, Source};
 use crate::naming;
+use tfsdk_conventions::collections::OrderBy;
 
 pub(super) const ROLES: [&str; 2] = ["oidc_token", "oidc_token_file"];
 
@@ -15,7 +16,7 @@ impl Access {
             .iter()
             .filter_map(|way| offer(way, mapping, &provider.name));
         let mut offers = Vec::from_iter(offers);
-        offers.sort_by_key(|one| (!one.is_stated, !one.is_for_clients));
+        offers.order_by_key(|one| (!one.is_stated, !one.is_for_clients));
         for Offer {
             scheme,
             oidc,

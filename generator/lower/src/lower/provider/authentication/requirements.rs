@@ -5,6 +5,7 @@ use crate::mapping::Mapping;
 use crate::model::{Authentication, SchemeExtension, Source};
 use crate::openapi::{Api, Operation, SecurityScheme};
 use std::collections::{BTreeMap, BTreeSet};
+use tfsdk_conventions::collections::IntoMap;
 
 /// Alternative combinations of credentials. Each method is named by its first attribute.
 type Signing = Vec<Vec<String>>;
@@ -40,7 +41,7 @@ impl Access {
         });
         Self {
             kept: BTreeSet::new(),
-            formats: formats.collect(),
+            formats: formats.into_map(),
             example_scheme: super::example::scheme(api, &ways),
             ways,
             implicit: implicit.map(|(name, _)| name.clone()).collect(),
@@ -67,7 +68,7 @@ impl Access {
         let ways = self.ways.iter();
         ways.filter(|way| way.extension != SchemeExtension::default())
             .map(|way| (way.authentication.name().to_owned(), way.extension.clone()))
-            .collect()
+            .into_map()
     }
 
     /// The combinations that most requests accept; empty if any single method is enough.

@@ -15,6 +15,7 @@ use reqwest::Url;
 use std::cmp::Reverse;
 use std::convert::Infallible;
 use std::time::{Duration, SystemTime};
+use tfsdk_conventions::collections::OrderBy;
 
 /// The name that stands for every cookie.
 pub(super) const ALL: &str = "*";
@@ -133,7 +134,7 @@ fn parse(line: &[u8], now: SystemTime) -> Option<RawCookie<'static>> {
 
 /// The longest path comes first (RFC 6265, 5.4).
 fn in_order(mut cookies: Vec<&cookie_store::Cookie<'static>>) -> Vec<Cookie> {
-    cookies.sort_by_key(|one| (Reverse(one.path.len()), one.name().to_owned()));
+    cookies.order_by_key(|one| (Reverse(one.path.len()), one.name().to_owned()));
     let owned = cookies.into_iter().map(|one| Cookie {
         name: String::from_utf8_lossy(&as_bytes(one.name())).into_owned(),
         value: as_bytes(one.value()),

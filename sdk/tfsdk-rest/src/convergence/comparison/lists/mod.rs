@@ -22,7 +22,7 @@ use crate::value::{Resemblance, collection, elements};
 use pairing::{Counterparts, Pairs};
 use std::collections::BTreeSet;
 use tfsdk::Value;
-use tfsdk::collect::IntoMap as _;
+use tfsdk_conventions::collections::{IntoMap, OrderBy};
 
 /// An element of the new state.
 struct Element {
@@ -63,7 +63,7 @@ impl Comparison<'_> {
                 state.push(Element { position, value });
             }
             if order_counts {
-                state.sort_by_key(|element| element.position);
+                state.order_by_key(|element| element.position);
             }
             self.record_moves(list, &pairs, &state);
         } else if !pairs.are_complete() || has_wrong_order || has_unrelated_pair {
@@ -197,7 +197,7 @@ impl Comparison<'_> {
         let mut new_state = Vec::from_iter(new_state);
         if matches!(list.kind, Kind::Set(_)) {
             // `Value::set` sorts its elements and drops duplicates, which changes their positions.
-            new_state.sort_by_key(|element| &element.value);
+            new_state.order_by_key(|element| &element.value);
             new_state.dedup_by_key(|element| &element.value);
         }
         let mut new_positions = vec![None; elements(list.stored).len()];

@@ -28,6 +28,7 @@ pub(crate) use resource::WithMapsType;
 
 use crate::declaration::Attribute;
 use std::collections::BTreeMap;
+use tfsdk_conventions::collections::IntoMap;
 
 /// The members of one object that are presented as maps, or contain one.
 #[derive(Debug, Default)]
@@ -61,7 +62,7 @@ impl Maps {
             };
             (node.key.is_some() || !node.inside.is_empty()).then_some((attribute.name, node))
         });
-        Self(nodes.collect())
+        Self(nodes.into_map())
     }
 
     fn is_empty(&self) -> bool {

@@ -12,6 +12,7 @@ use crate::value::from_text;
 use std::collections::BTreeMap;
 use tfsdk::value::json::Json;
 use tfsdk::{AttributePath, PrivateState, Step, Value};
+use tfsdk_conventions::collections::IntoMap;
 
 /// The keys of each list that is not sorted, by its presented path.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -38,7 +39,7 @@ impl Order {
         entries: &mut [(String, Value)],
     ) {
         let known = self.0.get(&path.to_string()).into_iter().flatten();
-        let positions = BTreeMap::from_iter(known.zip(0_usize..));
+        let positions: BTreeMap<_, _> = known.zip(0_usize..).into_map();
         entries.sort_by_cached_key(|(text, _)| {
             let position = positions.get(text).copied().unwrap_or(usize::MAX);
             (position, from_text(&key.kind, text))
@@ -88,7 +89,7 @@ impl Order {
             let keys = keys.as_array().unwrap_or_default().iter();
             (path.clone(), keys.filter_map(Json::scalar_text).collect())
         });
-        Self(lists.collect())
+        Self(lists.into_map())
     }
 
     pub(super) fn save(&self, private: &mut PrivateState) {

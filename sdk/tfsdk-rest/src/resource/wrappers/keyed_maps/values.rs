@@ -16,6 +16,7 @@ use crate::wire::request::argument;
 use std::collections::BTreeMap;
 use std::mem::take;
 use tfsdk::{AttributePath, Diagnostics, Value};
+use tfsdk_conventions::collections::IntoMap;
 
 /// The result of a conversion to maps.
 #[derive(Default)]
@@ -127,7 +128,7 @@ impl Node {
             Value::Object(members) => members,
             _ => (self.members.iter().filter(|one| one.is_shown()))
                 .map(|one| (one.name.to_owned(), without_object(one)))
-                .collect(),
+                .into_map(),
         };
         members.insert(key.name.to_owned(), from_text(&key.kind, text));
         Value::Object(members)

@@ -21,6 +21,7 @@ use crate::wire::request::argument;
 use std::collections::{BTreeMap, BTreeSet};
 use tfsdk::value::json::Json;
 use tfsdk::{AttributePath, PrivateState, Step, Value};
+use tfsdk_conventions::collections::IntoMap;
 
 const GROUPS: u8 = 16;
 /// A digest of fewer values would save no time.
@@ -48,7 +49,7 @@ impl Digests {
             let place = if is_moved_holder { "[0]" } else { place };
             Some((format!("{address}@{place}"), digest))
         });
-        Self(renamed.collect())
+        Self(renamed.into_map())
     }
 
     pub(super) fn save(self, private: &mut PrivateState) {
@@ -84,14 +85,14 @@ impl Digests {
             .filter_map(|(place, digest)| {
                 Some((selectors(&AttributePath::parse(place).ok()?), digest))
             })
-            .collect();
+            .into_map();
         let look_up = |keys: Keys<'_>| {
             let places = places_by(&keys, address, state).into_iter();
             let found: BTreeMap<_, _> = places
                 .filter_map(|(path, place)| {
                     Some((path, (*entries.get(&selectors(&place))?).clone()))
                 })
-                .collect();
+                .into_map();
             (!found.is_empty()).then_some(found)
         };
         let by_key = [
@@ -242,7 +243,7 @@ fn former_keys(declaration: &Resource) -> Keys<'static> {
         Migration::ToList(path, key) => Some((path.replace(".*", ""), key)),
         _ => None,
     });
-    keys.collect()
+    keys.into_map()
 }
 
 /// The path of each holder, and that path with `keys` in place of indexes. Empty unless those identify every holder.

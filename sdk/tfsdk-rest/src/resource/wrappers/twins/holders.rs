@@ -6,6 +6,7 @@ use crate::value::{member, put};
 use crate::wire::request::losses::counterparts;
 use std::collections::BTreeMap;
 use tfsdk::{AttributePath, Value};
+use tfsdk_conventions::collections::IntoMap;
 use tfsdk_conventions::twin;
 
 /// The names of a secret's three arguments in its holder.
@@ -116,7 +117,7 @@ pub(super) fn continued(
             }
         }
     }
-    pairs.into_iter().map(<(_, _)>::from).collect()
+    pairs.into_iter().map(<(_, _)>::from).into_map()
 }
 
 /// The member that identifies the elements of `list`.

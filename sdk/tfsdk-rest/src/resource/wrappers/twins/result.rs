@@ -17,6 +17,7 @@ use crate::declaration::Attribute;
 use crate::value::member;
 use std::collections::{BTreeMap, BTreeSet};
 use tfsdk::{AttributePath, Value};
+use tfsdk_conventions::collections::IntoMap;
 
 const DOUBTFUL_VERSION: i64 = -1;
 
@@ -101,7 +102,7 @@ impl Conversion<'_> {
 
         let by_path = (all.iter())
             .filter_map(|(path, holder)| Some((path.clone(), holder.digest.clone()?)))
-            .collect();
+            .into_map();
         digests.add_holders(self.declaration, address, result, &by_path);
         if matches!(ending, Ending::Applied) {
             let sent =

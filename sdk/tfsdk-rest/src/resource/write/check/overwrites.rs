@@ -19,6 +19,7 @@ use crate::value::{embedded, member, pointer};
 use crate::wire::request::{Content, Payload, Request, View};
 use tfsdk::Value;
 use tfsdk::value::json::Json;
+use tfsdk_conventions::collections::IntoMap;
 
 /// Checks the values that the decision of `write` replaces.
 pub(crate) fn check_changes_of_others(write: Write<'_>) -> Result<(), Failure> {
@@ -176,11 +177,11 @@ fn merged(current: &Value, prior: &Value, plan: &Value) -> Value {
     match (current, plan) {
         _ if plan == prior => current.clone(),
         (Value::Object(_), Value::Object(members)) => {
-            Value::Object(members.keys().map(member).collect())
+            Value::Object(members.keys().map(member).into_map())
         }
         (Value::Map(theirs), Value::Map(ours)) => {
             let entries = theirs.keys().chain(ours.keys()).map(member);
-            Value::Map(entries.filter(|(_, value)| !value.is_null()).collect())
+            Value::Map(entries.filter(|(_, value)| !value.is_null()).into_map())
         }
         _ => plan.clone(),
     }

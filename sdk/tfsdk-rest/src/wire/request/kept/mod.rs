@@ -24,6 +24,7 @@ use crate::value::{
 use std::borrow::Cow;
 use tfsdk::value::json::Json;
 use tfsdk::{AttributePath, Value};
+use tfsdk_conventions::collections::OrderBy;
 use tfsdk_conventions::{fold, id};
 use variants::Stored;
 
@@ -227,7 +228,7 @@ pub(crate) fn of(
         }
     }
     // The references themselves may be among the other properties.
-    (finder.found).sort_by_key(|one| matches!(one.reason, Reason::Reference(_)));
+    (finder.found).order_by_key(|one| matches!(one.reason, Reason::Reference(_)));
     // The key in the rest of a former reference could undo the change.
     let split = |property: Kept| match property.expands_changed(attributes, content) {
         true => vec![property],

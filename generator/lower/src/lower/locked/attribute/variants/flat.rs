@@ -14,6 +14,7 @@ use crate::lower::locked::attribute::omission::leave_to_server;
 use crate::model::{Attribute, AttributeMap, Attributes, Literal, PlanRule, Presence, Validator};
 use std::collections::BTreeSet;
 use std::mem::discriminant;
+use tfsdk_conventions::collections::OrderBy;
 
 /// The `inferred` object with the members of its variants in place of the variants. `None` unless the `locked` object
 /// has such members and no variants.
@@ -106,7 +107,7 @@ fn discriminator(constants: &[&Attribute], locked: &Attribute) -> Option<Attribu
     }
     // The locked value goes first, because examples use the first one.
     let mut values = Vec::from_iter(tags);
-    values.sort_by_key(|tag| tag != locked_tag);
+    values.order_by_key(|tag| tag != locked_tag);
     Some(Attribute {
         presence: Presence::Required,
         default: None,

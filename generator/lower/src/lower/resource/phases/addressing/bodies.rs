@@ -9,6 +9,7 @@ use crate::lower::operation::keys;
 use crate::model::{self, AttributeMap, Body, Fact, Resource, Sent};
 use crate::openapi::Operation;
 use serde_json::{Map, Value};
+use tfsdk_conventions::collections::IntoMap;
 use tfsdk_conventions::placeholder::{OTHERS, SPREAD};
 
 /// A property of a request body, and the attribute that fills it.
@@ -133,7 +134,7 @@ impl Addressing<'_> {
                 Value::Array(vec![placeholder(&self.final_name(name))]),
             ))
         });
-        lists.collect()
+        lists.into_map()
     }
 
     /// Sends the keys with the update: as attributes that are always sent if possible, or else through a body template.

@@ -15,6 +15,7 @@ use crate::lower::decided::{self, EntryKey};
 use crate::lower::operation::crud::Crud;
 use crate::model::{Attribute, AttributeMap, Fact, OnConflict, Presence, Resource, Sent};
 use crate::openapi::{Api, Operation};
+use tfsdk_conventions::collections::IntoMap;
 use tfsdk_conventions::id;
 
 pub fn settle(subject: Subject<'_>, crud: &Crud<'_>, resource: &mut Resource) {
@@ -139,7 +140,7 @@ fn refuse_existing(subject: Subject<'_>, keys: &[String], resource: &mut Resourc
             name.clone(),
         )
     });
-    find.among = pairs.collect();
+    find.among = pairs.into_map();
     resource.find = Some(find);
     resource.on_conflict = OnConflict::Error;
 }

@@ -19,6 +19,7 @@ use crate::mapping::{LoginMapping, Mapping};
 use crate::model::{self, Flow, Grant, Login};
 use crate::openapi::{Api, Operation, SecurityScheme};
 use crate::source::Position;
+use tfsdk_conventions::collections::IntoMap;
 
 const USER: [&str; 2] = ["username", "password"];
 
@@ -85,7 +86,7 @@ impl Entry<'_> {
         let fields = self.stated.fields.iter();
         let fields = fields
             .map(|(name, value)| (property(name), value.clone()))
-            .collect();
+            .into_map();
         grant.fields = fields;
         // A requirement of the whole document may not be meant for the login, whose body then keeps the credentials.
         let is_only_basic =

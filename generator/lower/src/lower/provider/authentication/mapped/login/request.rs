@@ -17,6 +17,7 @@ use crate::naming;
 use crate::openapi::{Api, Operation};
 use crate::source::{Pointer, Position, property_path};
 use serde_json::{Value as Json, json};
+use tfsdk_conventions::collections::IntoMap;
 
 pub(super) struct Call<'a> {
     pub stated: LoginStep,
@@ -81,7 +82,7 @@ impl<'a> Entry<'a> {
             method,
             path: with_attribute_names(path),
             from_host: false,
-            parameters: query.chain(stated.parameters.clone()).collect(),
+            parameters: query.chain(stated.parameters.clone()).into_map(),
             body: stated.body.clone().unwrap_or_default(),
             form: stated.is_form.unwrap_or(takes_form),
             outputs: Default::default(),
