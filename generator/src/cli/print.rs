@@ -45,5 +45,5 @@ pub fn completions(arguments: &CompletionArguments) -> u8 {
 }
 
 pub fn schema_text() -> String {
-    format!("{:#}\n", mapping::schema().as_value())
+    format!("{:#}\n", mapping::schema())
 }

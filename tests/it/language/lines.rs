@@ -228,7 +228,7 @@ mod slow {
 
     #[test]
     fn each_key_in_each_position_takes_effect_or_is_reported() {
-        let (document, schema) = (document(CALLS), generator::mapping::schema().to_value());
+        let (document, schema) = (document(CALLS), generator::mapping::schema());
         let (mut tried, mut idle) = (0, Vec::new());
         for (block, position) in POSITIONS {
             let lower = |line: &str| {

@@ -203,7 +203,7 @@ fn the_schema_and_the_reference_are_fresh() {
     for (path, text) in [
         (
             "docs/mapping.schema.json",
-            format!("{:#}\n", mapping::schema().as_value()),
+            format!("{:#}\n", mapping::schema()),
         ),
         ("docs/reference/mapping.md", mapping::reference()),
     ] {
@@ -257,7 +257,7 @@ fn verdicts(
 fn validator() -> (boon::Schemas, boon::SchemaIndex) {
     let (mut compiler, mut schemas) = (boon::Compiler::new(), boon::Schemas::new());
     compiler
-        .add_resource("urn:gen:mapping", mapping::schema().to_value())
+        .add_resource("urn:gen:mapping", mapping::schema())
         .expect("a URL");
     let index = compiler
         .compile("urn:gen:mapping", &mut schemas)

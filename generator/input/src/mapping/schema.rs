@@ -2,32 +2,25 @@
 
 use super::help::{Setting, example_settings, in_words, owner};
 use super::keys::{BLOCKS, Block, MAPPING, Value};
-use schemars::{Schema, json_schema};
 use serde_json::{Map, json};
 use tfsdk_conventions::collections::IntoMap;
 
 const MOST_EXAMPLES: usize = 2;
 
 /// The JSON Schema of a mapping file.
-pub fn schema() -> Schema {
+pub fn schema() -> serde_json::Value {
     let examples = example_settings();
-    let named = BLOCKS[1..].iter().map(|block| {
-        (
-            block.name.to_lowercase(),
-            object(block, &examples).to_value(),
-        )
-    });
+    let named = BLOCKS[1..]
+        .iter()
+        .map(|block| (block.name.to_lowercase(), object(block, &examples)));
     let mut root = object(&MAPPING, &examples);
-    root.insert(
-        "$schema".to_owned(),
-        json!("https://json-schema.org/draft/2020-12/schema"),
-    );
-    root.insert("title".to_owned(), json!("gen mapping"));
-    root.insert("$defs".to_owned(), named.into_map::<Map<_, _>>().into());
+    root["$schema"] = json!("https://json-schema.org/draft/2020-12/schema");
+    root["title"] = json!("gen mapping");
+    root["$defs"] = named.into_map::<Map<_, _>>().into();
     root
 }
 
-fn object(block: &Block, examples: &[Setting]) -> Schema {
+fn object(block: &Block, examples: &[Setting]) -> serde_json::Value {
     let properties = block.keys().map(|key| {
         let mut property = of_value(&key.value);
         property["description"] = json!(key.description);
@@ -41,14 +34,14 @@ fn object(block: &Block, examples: &[Setting]) -> Schema {
         property["examples"] = json!(values);
         (key.name.to_owned(), property)
     });
-    let mut object = json_schema!({
+    let mut object = json!({
         "description": block.description,
         "type": "object",
         "properties": properties.into_map::<Map<_, _>>(),
         "additionalProperties": false,
     });
     if !block.required.is_empty() {
-        object.insert("required".to_owned(), json!(block.required));
+        object["required"] = json!(block.required);
     }
     object
 }

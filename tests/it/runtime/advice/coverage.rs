@@ -57,7 +57,7 @@ fn each_row_of_the_providers_advice_has_a_test_and_a_lookalike() {
 
 /// How a line with each key of the mapping starts in a message.
 fn starts() -> Vec<String> {
-    let schema = generator::mapping::schema().to_value();
+    let schema = generator::mapping::schema();
     let blocks = schema["$defs"]
         .as_object()
         .unwrap()

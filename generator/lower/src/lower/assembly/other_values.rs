@@ -8,7 +8,7 @@ use std::sync::LazyLock;
 /// The most scalars that are varied in one value.
 const MOST_SCALARS: usize = 8;
 
-static SCHEMA: LazyLock<Json> = LazyLock::new(|| crate::mapping::schema().to_value());
+static SCHEMA: LazyLock<Json> = LazyLock::new(crate::mapping::schema);
 
 /// Another value for one scalar.
 pub struct OtherValue {
