@@ -1,56 +1,36 @@
 //! Builds in memory the `tfsdk-rest` declaration that a model's generated crate holds as `static` data, so that `gen`
 //! can run a provider without compiling it (`gen preview`, `gen install`, `gen test`).
 //!
-//! The runtime takes `&'static` data, so the helpers here (`leak`, `slice`, `text`) leak it until the program ends.
-//! `tests/declared/` compares the result with the compiled declaration of each crate in `generated/`.
-//!
-//! | Question | Modules |
-//! | --- | --- |
-//! | How is the provider block declared? | `settings` |
-//! | How is a type declared, with its attributes? | `types`, `attribute`, `layout` |
-//! | How is a resource bound to its requests? | `binding`, `operation`, `paging`, `waiting` |
-//! | How is an older state upgraded? | `state` |
-//! | How does a hook reach the crate's code? | `hooks` |
+//! `calls` translates the model, here and for `gen-emit`, and `backend` makes those calls. `objects` and `hooks` supply what
+//! a crate has in statics of its own.
 
-/// Converts an enum of the model to the declaration's enum with the same variants.
-macro_rules! same_variant {
-    ($value:expr, $from:ident => $to:ident: $($variant:ident)+) => {
-        match $value { $(model::$from::$variant => declared::$to::$variant,)+ }
-    };
-}
+#[macro_use]
+mod backend;
 
-mod attribute;
-mod binding;
+mod calls;
 mod hooks;
-mod layout;
-mod operation;
-mod paging;
-mod settings;
-mod state;
-mod types;
-mod waiting;
+mod objects;
 
 pub use hooks::lacks_hooks;
-pub use settings::beside;
 
+use backend::{declared, reference, slice, text};
+use calls::binding::{Unused, binding};
+use calls::resource::Parts;
+use calls::stateless;
 use gen_model::model;
+use objects::Objects;
 use std::collections::BTreeMap;
-use tfsdk_rest::declaration as declared;
 use tfsdk_rest::hooks::BeforeRequest;
 use tfsdk_rest::observe::Codec;
 
 /// Everything that the crate of `model` declares, except what [`hand_written`] lists.
 pub fn provider(model: &model::Provider) -> &'static declared::Provider {
-    leak(with_layouts(model, |name, resource| {
-        resource
-            .has_layout()
-            .then(|| layout::layout(name, resource))
-    }))
+    with_layouts(model, hooks::full_layout, None)
 }
 
 /// The same without blocks and derived attributes, so that its values have the shape of the model's attributes.
 pub fn flat_provider(model: &model::Provider) -> &'static declared::Provider {
-    leak(with_layouts(model, |_, _| None))
+    with_layouts(model, |_, _| None, None)
 }
 
 /// The flat provider with the hooks of attributes, and with `before_request`.
@@ -58,57 +38,77 @@ pub fn hooked_provider(
     model: &model::Provider,
     before_request: Option<BeforeRequest>,
 ) -> &'static declared::Provider {
-    leak(declared::Provider {
-        before_request,
-        ..with_layouts(model, hooks::layout)
-    })
+    with_layouts(model, hooks::flat_layout, before_request)
 }
+
+type LayoutOf = fn(&str, &model::Resource) -> Option<declared::Layout>;
 
 fn with_layouts(
     model: &model::Provider,
-    layout_of: fn(&str, &model::Resource) -> Option<declared::Layout>,
-) -> declared::Provider {
-    let objects = &mut attribute::Objects::default();
+    layout_of: LayoutOf,
+    before_request: Option<BeforeRequest>,
+) -> &'static declared::Provider {
+    let objects = &mut Objects::default();
+    let endpoint = declared::Endpoint {
+        default: text(&model.endpoint.default),
+        environment: text(&model.endpoint.environment),
+    };
+    let new = declared::Provider::new(text(&model.name), text(&model.version), endpoint);
+    let provider = calls::provider::with_settings(new, model, before_request)
+        .resources(resources(model, layout_of, objects))
+        .data_sources(each(&model.data_sources, |name, source| {
+            let attributes = objects.shared(&source.attributes);
+            let arguments = objects.attributes(&source.arguments);
+            let hooks = hooks::of_data_source(model, name, &source.hooks_of);
+            stateless::data_source(name, source, attributes, arguments, hooks)
+        }))
+        .actions(each(&model.actions, |name, action| {
+            stateless::action(name, action, objects.shared(&action.arguments))
+        }))
+        .ephemeral_resources(each(&model.ephemeral, |name, ephemeral| {
+            stateless::ephemeral(name, ephemeral, objects.shared(&ephemeral.attributes))
+        }));
+    reference(provider)
+}
+
+fn resources(
+    model: &model::Provider,
+    layout_of: LayoutOf,
+    objects: &mut Objects,
+) -> &'static [&'static declared::Resource] {
     let (unused_updates, deactivations) = (model.unused_updates(), model.deactivations());
-    declared::Provider {
-        resources: each(&model.resources, objects, |name, resource, objects| {
-            let plain = types::resource(name, resource, objects);
-            let binding = leak(declared::Binding {
-                unused_updates: unused_updates.get(name).map(|all| text(all)),
-                deactivation: deactivations.get(name).map(|call| text(call)),
-                ..*plain.binding
-            });
-            declared::Resource {
-                binding,
-                layout: layout_of(name, resource).map(leak),
-                default_values: slice(model.extensions.defaulted(name).map(text)),
-                safeguards: model.own_safeguards(name).map(slice),
-                forced_by: model
-                    .cascades(name)
-                    .map_or("", |cascades| text(&cascades.forced_by)),
-                cascades: model.cascades(name).map_or(&[][..], binding::cascades),
-                ..plain
-            }
-        }),
-        data_sources: each(&model.data_sources, objects, |name, source, objects| {
-            declared::DataSource {
-                hooks: hooks::of_data_source(model, name, &source.hooks_of),
-                ..types::data_source(name, source, objects)
-            }
-        }),
-        actions: each(&model.actions, objects, types::action),
-        ephemeral_resources: each(&model.ephemeral, objects, types::ephemeral),
-        ..settings::provider(model)
+    each(&model.resources, |name, resource| {
+        let unused = Unused {
+            updates: unused_updates.get(name).map(String::as_str),
+            deactivation: deactivations.get(name).map(String::as_str),
+        };
+        let parts = Parts {
+            layout: layout_of(name, resource).map(reference),
+            ..flat_parts(resource, unused, objects)
+        };
+        calls::resource::resource(name, resource, Some(model), parts)
+    })
+}
+
+fn flat_parts(resource: &model::Resource, unused: Unused<'_>, objects: &mut Objects) -> Parts {
+    Parts {
+        attributes: objects.shared(&resource.attributes),
+        binding: reference(binding(resource, unused)),
+        hooks: hooks::of_resource(resource),
+        layout: None,
     }
 }
 
 /// The declaration of one resource.
 pub fn resource(type_name: &str, resource: &model::Resource) -> &'static declared::Resource {
-    leak(types::resource(
-        text(type_name),
-        resource,
-        &mut attribute::Objects::default(),
-    ))
+    let parts = flat_parts(resource, Unused::default(), &mut Objects::default());
+    reference(calls::resource::resource(type_name, resource, None, parts))
+}
+
+/// The old provider to which this one forwards the types that it lacks, if the model names one.
+pub fn beside(model: &model::Provider) -> Option<tfsdk_rest::Beside> {
+    let old = model.extensions.beside.as_ref()?;
+    Some(calls::provider::beside(old))
 }
 
 /// The codec of one resource, with its expressions.
@@ -139,33 +139,12 @@ pub fn hand_written(model: &model::Provider) -> Vec<String> {
 }
 
 fn each<M, D>(
-    all: &BTreeMap<String, M>,
-    objects: &mut attribute::Objects,
-    convert: impl Fn(&'static str, &M, &mut attribute::Objects) -> D,
+    by_name: &BTreeMap<String, M>,
+    mut convert: impl FnMut(&str, &M) -> D,
 ) -> &'static [&'static D] {
     slice(
-        all.iter()
-            .map(|(name, one)| leak(convert(text(name), one, objects))),
+        by_name
+            .iter()
+            .map(|(name, stated)| reference(convert(name, stated))),
     )
-}
-
-fn slice<T>(all: impl IntoIterator<Item = T>) -> &'static [T] {
-    Box::leak(all.into_iter().collect())
-}
-
-fn leak<T>(value: T) -> &'static T {
-    Box::leak(Box::new(value))
-}
-
-fn text(text: &str) -> &'static str {
-    Box::leak(text.to_owned().into_boxed_str())
-}
-
-fn texts(values: &[String]) -> &'static [&'static str] {
-    slice(values.iter().map(|value| text(value)))
-}
-
-fn pairs(all: &BTreeMap<String, String>) -> &'static [(&'static str, &'static str)] {
-    let all = all.iter().map(|(from, to)| (text(from), text(to)));
-    slice(all)
 }

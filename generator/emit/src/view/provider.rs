@@ -3,6 +3,7 @@
 use super::docs::index::{self, IndexSections};
 use super::docs::{Documentation, example_files, listed, page};
 use super::rust::attribute::AttributePrinter;
+use super::rust::calls::binding::Unused;
 use super::rust::expression::{atom, reference, slice};
 use super::rust::layout::right_side;
 use super::rust::literal;
@@ -151,9 +152,9 @@ impl<'a> Crate<'a> {
         let mut page = page::resource(&self.docs, name, file);
         page.descriptions
             .extend(page::unused_update(resource, self.unused_updates.get(name)));
-        let unused = super::rust::behaviour::Unused {
-            updates: self.unused_updates.get(name),
-            deactivation: self.deactivations.get(name),
+        let unused = Unused {
+            updates: self.unused_updates.get(name).map(String::as_str),
+            deactivation: self.deactivations.get(name).map(String::as_str),
         };
         resource::resource(name, module, page, (self.model, unused), &self.printer)
     }

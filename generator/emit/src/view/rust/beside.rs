@@ -1,19 +1,13 @@
 //! Prints the declaration of an old provider, which serves some types beside the generated one during a migration, and
 //! the list of its packages for the release script.
 
-use super::expression::{call, slice, string, tuple};
 use super::layout::right_side;
-use super::literal;
+use super::{calls, literal};
 use crate::model::Beside;
 use crate::view::BesideView;
 
 pub(crate) fn view(old: &Beside) -> BesideView {
-    let arguments = old.arguments.iter().map(|(name, sources)| {
-        let sources = sources.iter().map(|one| string(one));
-        tuple([string(name), slice(sources.collect())])
-    });
-    let declaration = call("Beside::new", [string(&old.executable)]);
-    let declaration = declaration.method("arguments", [slice(arguments.collect())]);
+    let declaration = calls::provider::beside(old);
     let mut lines = vec![format!("executable {}", old.executable)];
     lines.extend((!old.licence.is_empty()).then(|| format!("licence {}", old.licence)));
     let platforms = old.platforms.iter();

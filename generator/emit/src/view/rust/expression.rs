@@ -148,15 +148,3 @@ impl Expression {
         (length <= limit).then_some(length)
     }
 }
-
-/// `receiver.method(&[…])`, unless there are no elements.
-pub fn with_list(
-    receiver: Expression,
-    method: &'static str,
-    elements: Vec<Expression>,
-) -> Expression {
-    match elements.is_empty() {
-        true => receiver,
-        false => receiver.method(method, [slice(elements)]),
-    }
-}
