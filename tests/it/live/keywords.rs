@@ -19,6 +19,42 @@ fn no_create_has_a_taken_keyword_inside_an_object() {
 }
 
 #[test]
+fn no_create_has_a_taken_keyword_inside_a_collection() {
+    let keyword = "{type: string, enum: [mail, sms, chat, fax]}";
+    let object = format!("{{type: object, required: [type], properties: {{type: {keyword}}}}}");
+    for (schema, theirs) in [
+        (format!("array, items: {keyword}"), json!(["fax", "mail"])),
+        (
+            format!("array, items: {object}"),
+            json!([{"type": "fax"}, {"type": "mail"}]),
+        ),
+        (
+            format!("object, additionalProperties: {object}"),
+            json!({"a": {"type": "mail"}}),
+        ),
+    ] {
+        for required in [&["targets"][..], &[]] {
+            let shop = shop(&format!("targets: {{type: {schema}}}"), false, |call| {
+                let is_taken = call.body["targets"].to_string().contains("mail");
+                match call.objects.get_mut("/shelves/0") {
+                    Some(theirs) if is_taken && call.method == "POST" => {
+                        theirs["name"] = call.body["name"].clone();
+                        (201, theirs.clone())
+                    }
+                    _ => call.usual(),
+                }
+            });
+            fill(&shop, required, json!([{"targets": theirs}]));
+            let before = shop.objects();
+            let output = shop.project.command("shelf --yes").output();
+            let report = printed(&output.expect("gen runs"));
+            assert_eq!(shop.objects(), before, "{schema}: {report}");
+            assert!(report.contains("1 passed"), "{schema}: {report}");
+        }
+    }
+}
+
+#[test]
 fn another_member_shows_that_a_given_one_is_no_key() {
     let shop = shop(ROLE, false, |call| call.usual());
     fill(&shop, &[], json!([{"role": "parent"}, {}]));

@@ -8,6 +8,7 @@ use super::update::with_advice;
 use crate::body;
 use crate::fixture::{Applied, Planned};
 use crate::outcome::{Cause, Cell, Checked, Step};
+use crate::plan::{collection_of, set_keyword};
 use crate::server::Doubt;
 use gen_model::model::{Attribute, Fact, Presence};
 use serde_json::Value as Json;
@@ -298,7 +299,7 @@ impl Lifecycle<'_> {
             taken.extend(blamed.map(|one| (one.path.clone(), one.value.clone())));
             let may_vary = collision.doubt == Doubt::Taken && taken.len() < MOST_TAKEN_VALUES;
             let mut blamed = samples.iter_mut().filter(|one| may_vary && is_blamed(one));
-            if !blamed.any(|sample| self.take_free_value(sample, &taken)) {
+            if !blamed.any(|sample| self.take_free_value(sample, &collision.attributes, &taken)) {
                 let untried = samples.remove(first);
                 self.record(
                     Step::Create,
@@ -314,20 +315,47 @@ impl Lifecycle<'_> {
     }
 
     /// Returns whether the sample has got a value that is neither `taken`, nor that of an object without the argument.
-    fn take_free_value(&self, sample: &mut Sample, taken: &[(String, Json)]) -> bool {
+    fn take_free_value(
+        &self,
+        sample: &mut Sample,
+        colliding: &[String],
+        taken: &[(String, Json)],
+    ) -> bool {
         let path = &sample.path;
         let is_free = |value: &Json| {
             !taken.contains(&(path.clone(), value.clone()))
                 && !body::covers(&self.stored(&self.initial, path), value)
         };
-        let others = self
-            .fixture
-            .other_values(self.test_plan, &self.subject, path);
+        let keywords = colliding
+            .iter()
+            .filter(|keyword| body::is_within(keyword, path));
+        let others: Vec<Json> = keywords
+            .flat_map(|keyword| self.with_other_keywords(sample, keyword))
+            .collect();
         let Some(value) = others.into_iter().find(is_free) else {
             return false;
         };
         (sample.value, sample.source) = (value, Source::Guess);
         true
+    }
+
+    /// The sample's value with each other value for the argument at `keyword`, which it is or has.
+    fn with_other_keywords(&self, sample: &Sample, keyword: &str) -> Vec<Json> {
+        let attributes = &self.test_plan.resource.attributes;
+        let keyword = match collection_of(attributes, keyword) {
+            Some(_) => keyword,
+            None => sample.path.as_str(),
+        };
+        let others = self
+            .fixture
+            .other_values(self.test_plan, &self.subject, keyword);
+        let with_keyword = |value: Json| {
+            let mut config = Json::Null;
+            body::set(&mut config, &sample.path, sample.value.clone());
+            set_keyword(attributes, &mut config, keyword, value);
+            body::get(&config, &sample.path).clone()
+        };
+        others.into_iter().map(with_keyword).collect()
     }
 
     async fn create_with(&mut self, samples: &[Sample]) -> Checked {

@@ -11,12 +11,13 @@
 //! | Which values are valid? | `validators`, `constraints` |
 //! | Which arguments refer to other objects? | `references`, `nested`, `pairs`; `parents` if none is known |
 //! | Which reference satisfies an `exactly_one` or `at_least_one`? | `alternatives` |
-//! | Could a made-up value affect somebody else's object? | `risk`, `ids`, `scopes`, `possible_keys` |
+//! | Could a made-up value affect somebody else's object? | `risk`, `ids`, `scopes`, `possible_keys`, `element_keywords` |
 //! | Which values may have made an object undeletable? | `suspects` |
 //! | Which operations may the run send? | `permitted` |
 
 mod alternatives;
 mod constraints;
+mod element_keywords;
 mod forms;
 mod generated;
 mod ids;
@@ -38,6 +39,7 @@ mod suspects;
 mod validators;
 mod values;
 
+pub use element_keywords::{collection_of, element_keywords, keyword_at, set_keyword};
 pub use memo::Memo;
 pub use names::{STYLES, TOKEN_LENGTH, name_attribute, random_letters, renamed};
 pub(crate) use permitted::{Listed, Permitted};

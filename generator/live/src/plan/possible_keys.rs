@@ -7,6 +7,7 @@
 //! They are compared with the listed objects before each create. Without a list, only the user can choose them,
 //! unless an update has stored them first.
 
+use super::element_keywords::{collection_of, element_keywords, keyword_at, may_select};
 use super::{Adjustments, Class, DEEPEST, Sampler, TestPlan, arguments, choices};
 use crate::body;
 use gen_model::model::{Attribute, Kind, Literal, Presence, Reset, Resource};
@@ -45,9 +46,10 @@ impl TestPlan {
         paths.any(|own| self.rules.get(own).is_some_and(|rule| rule.shared))
     }
 
-    /// Whether the overrides give the argument its value in the first create, alone or inside its object.
+    /// Whether the overrides give the argument its value in the first create, alone or inside its object or collection.
     pub fn is_given_in_create(&self, path: &str) -> bool {
         let given = &self.overrides["create"];
+        let path = collection_of(&self.resource.attributes, path).unwrap_or(path);
         !given[path].is_null() || !body::get(given, path).is_null()
     }
 
@@ -66,11 +68,13 @@ impl TestPlan {
         let mut names = self.made_up();
         let [first, second] =
             MARKERS.map(|marker| self.with_marker(marker, |sampler| first_values(sampler, &names)));
-        names.retain(|name| match body::get(&first, name) {
+        let keyword =
+            |config: &Json, name: &str| keyword_at(&self.resource.attributes, config, name);
+        names.retain(|name| match keyword(&first, name) {
             Json::Number(_) if self.may_upsert => true,
             Json::String(text) if text.contains(char::is_whitespace) => false,
             Json::Null => false,
-            value => value == body::get(&second, name),
+            value => value == keyword(&second, name),
         });
         names
     }
@@ -98,12 +102,14 @@ impl TestPlan {
             })
         });
         let mut all = arguments(&self.resource.attributes, 0);
+        all.retain(|(path, _)| collection_of(&self.resource.attributes, path).is_none());
         all.extend(nested_keywords(&self.resource));
+        all.extend(element_keywords(&self.resource));
         all.retain(|(path, attribute)| {
-            let value = body::get(&first, path);
-            is_keyword(value)
-                && value == body::get(&second, path)
-                && known_default(attribute).as_ref() != Some(value)
+            let value = keyword_at(&self.resource.attributes, &first, path);
+            is_keyword(&value)
+                && value == keyword_at(&self.resource.attributes, &second, path)
+                && known_default(attribute).as_ref() != Some(&value)
                 && self.is_free_choice(path, attribute)
                 && self.lacks_second_value(path, attribute)
         });
@@ -141,9 +147,10 @@ impl TestPlan {
             return false;
         }
         if self.is_given_in_create(path) {
-            return !self.rejects_duplicates && self.given_value_count(path) < 2;
+            let given = collection_of(&self.resource.attributes, path).unwrap_or(path);
+            return !self.rejects_duplicates && self.given_value_count(given) < 2;
         }
-        attribute.kind == Kind::String && choices(attribute).is_none()
+        *attribute.kind.innermost() == Kind::String && choices(attribute).is_none()
     }
 
     /// The numbers and keywords whose values the test chooses among several.
@@ -153,17 +160,21 @@ impl TestPlan {
                 Presence::Required => self.is_given_in_create(name),
                 _ => self.is_overridden(name),
             };
-            matches!(
+            let is_plain = matches!(
                 Class::of(name, attribute),
                 Class::Choice | Class::Word | Class::Number
-            ) && !is_given
-                && self.is_free_choice(name, attribute)
+            );
+            let is_required_choice = attribute.presence == Presence::Required
+                && choices(attribute).is_some()
+                && collection_of(&self.resource.attributes, name).is_some();
+            (is_plain || is_required_choice) && !is_given && self.is_free_choice(name, attribute)
         };
         let is_required = |path: &str| {
             let attribute = self.attribute(path);
             attribute.is_some_and(|attribute| attribute.presence == Presence::Required)
         };
         let mut nested = nested_keywords(&self.resource);
+        nested.extend(element_keywords(&self.resource));
         nested.retain(|(path, attribute)| {
             let mut chain = body::parents(path).chain([path.as_str()]);
             choices(attribute).is_some() && chain.all(is_required)
@@ -178,9 +189,8 @@ impl TestPlan {
 pub fn nested_keywords(resource: &Resource) -> Vec<(String, &Attribute)> {
     let mut all = arguments(&resource.attributes, DEEPEST);
     all.retain(|(path, attribute)| {
-        let is_scalar = matches!(attribute.kind, Kind::String | Kind::Integer | Kind::Number);
-        let may_select = choices(attribute).is_some() || attribute.presence == Presence::Required;
-        path.contains('.') && is_scalar && may_select
+        let is_single = collection_of(&resource.attributes, path).is_none();
+        path.contains('.') && is_single && may_select(attribute)
     });
     all
 }

@@ -21,13 +21,21 @@ const UNLISTED: &str = "no list shows whether an existing object has the same";
 /// A possible key, and its value in the request.
 type KeyValue<'a> = (&'a PossibleKey, &'a Json);
 
-/// The values of one object's possible keys, by attribute.
+/// The values of one object's possible keys, by attribute. A key in the elements of a collection has a list.
 pub type KeyValues = Map<String, Json>;
 
 pub fn key_values(keys: &[PossibleKey], object: &Json) -> KeyValues {
     let members = Properties::of(object);
-    let value =
-        |key: &PossibleKey| Some((key.attribute.clone(), key.value_among(&members)?.clone()));
+    let value = |key: &PossibleKey| {
+        let values = key.values_among(&members);
+        let first = *values.first()?;
+        let value = if key.is_in_elements() {
+            values.into_iter().cloned().collect()
+        } else {
+            first.clone()
+        };
+        Some((key.attribute.clone(), value))
+    };
     keys.iter().filter_map(value).into_map()
 }
 
@@ -56,7 +64,9 @@ impl Collision {
         problem: &str,
         keys: impl IntoIterator<Item = &'k PossibleKey>,
     ) -> Self {
-        let attributes = Vec::from_iter(keys.into_iter().map(|key| key.attribute.clone()));
+        let mut attributes: Vec<String> =
+            keys.into_iter().map(|key| key.attribute.clone()).collect();
+        attributes.dedup();
         let message = format!(
             "{problem} `{}`, and the request may overwrite that object; in the `--overrides` file, give a value that no other object has, or `shared: true` if objects may share it",
             attributes.join("` and `")
@@ -168,10 +178,7 @@ impl<'a> Create<'a> {
     }
 
     fn listed_values(&self, key: &PossibleKey) -> impl Iterator<Item = (String, Json)> {
-        let values = self
-            .theirs
-            .iter()
-            .filter_map(|other| other.get(&key.attribute));
+        let values = self.theirs.iter().flat_map(|other| values_of(other, key));
         values.map(|value| (key.attribute.clone(), value.clone()))
     }
 
@@ -265,7 +272,11 @@ impl<'a> Create<'a> {
     fn values(&self) -> Vec<KeyValue<'a>> {
         let sent = Properties::of(self.sent);
         let keys = self.keys.iter().filter(|key| !key.is_shared);
-        let values = keys.filter_map(|key| Some((key, key.value_among(&sent)?)));
+        let values = keys.flat_map(|key| {
+            key.values_among(&sent)
+                .into_iter()
+                .map(move |value| (key, value))
+        });
         let counts =
             |(key, value): &KeyValue| !key.is_default(value) || self.may_upsert && key.has_choices;
         values.filter(counts).collect()
@@ -293,7 +304,7 @@ impl<'a> Create<'a> {
     fn is_taken(&self, (key, value): &KeyValue) -> bool {
         let listed = self.existing.unwrap_or_default().iter();
         listed
-            .filter_map(|one| key.value(one))
+            .flat_map(|object| key.values_among(&Properties::of(object)))
             .any(|other| covers(other, value))
     }
 
@@ -309,7 +320,15 @@ pub fn foreign_values(keys: &[PossibleKey], listed: &[Json], token: &str) -> Vec
 }
 
 fn has(object: &KeyValues, (key, value): KeyValue) -> bool {
-    (object.get(&key.attribute)).is_some_and(|own| covers(own, value))
+    values_of(object, key).iter().any(|own| covers(own, value))
+}
+
+fn values_of<'a>(object: &'a KeyValues, key: &PossibleKey) -> &'a [Json] {
+    match object.get(&key.attribute) {
+        Some(Json::Array(values)) if key.is_in_elements() => values,
+        Some(value) => std::slice::from_ref(value),
+        None => &[],
+    }
 }
 
 fn refuse(doubt: Doubt, problem: &str, suspect: Option<KeyValue>) -> Result<(), Collision> {

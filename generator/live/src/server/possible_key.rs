@@ -2,8 +2,11 @@
 
 use super::keys;
 use crate::body::{self, Member, covers, members, normalised};
-use crate::plan::{TestPlan, choices, known_default, nested_keywords};
+use crate::plan::{
+    TestPlan, choices, collection_of, element_keywords, known_default, nested_keywords,
+};
 use gen_model::model::{Attribute, Kind, Presence, Resource, Sent, Validator};
+use gen_search::tree;
 use serde_json::Value as Json;
 use tfsdk_conventions::id;
 
@@ -14,6 +17,8 @@ pub struct PossibleKey {
     properties: [String; 2],
     /// The same of the object around it, unless it is at the top level.
     parent: Option<[String; 2]>,
+    /// The same of the collection that has it in its elements, or that it is.
+    collection: Option<[String; 2]>,
     /// Whether it is required, and at the top level.
     pub(super) is_required: bool,
     /// Whether its name says that no two objects share a value.
@@ -39,7 +44,7 @@ pub struct PossibleKey {
 }
 
 impl PossibleKey {
-    /// The top-level arguments, and the keywords inside objects, such as `target.type`.
+    /// The top-level arguments, and the keywords inside objects and collections, such as `target.type`.
     pub fn all_of(resource: &Resource) -> Vec<Self> {
         let identity = keys::identity(resource);
         let mut all = Vec::new();
@@ -58,7 +63,29 @@ impl PossibleKey {
                 ..Self::new(&path, attribute, &identity)
             });
         }
+        for (path, attribute) in element_keywords(resource) {
+            // A top-level collection of keywords is among them already, as one value.
+            all.retain(|key| key.attribute != path);
+            all.push(Self::in_elements(resource, &path, attribute));
+        }
         all
+    }
+
+    fn in_elements(resource: &Resource, path: &str, attribute: &Attribute) -> Self {
+        let attributes = &resource.attributes;
+        let collection = collection_of(attributes, path).and_then(|outer| attributes.find(outer));
+        let element = Attribute {
+            kind: attribute.kind.innermost().clone(),
+            ..attribute.clone()
+        };
+        let (key, is_nested) = (Self::new(path, &element, &[]), path.contains('.'));
+        Self {
+            collection: collection.map(properties),
+            parent: is_nested.then(Default::default),
+            is_required: key.is_required && !is_nested,
+            is_identifier: false,
+            ..key
+        }
     }
 
     fn new(name: &str, attribute: &Attribute, identity: &[String]) -> Self {
@@ -79,6 +106,7 @@ impl PossibleKey {
             attribute: name.to_owned(),
             properties: properties(attribute),
             parent: None,
+            collection: None,
             is_required: attribute.presence == Presence::Required,
             is_identifier: is_named_like_id || identity == [name],
             is_common: is_choice || is_number,
@@ -119,12 +147,20 @@ impl PossibleKey {
         (self.default.as_ref()).is_some_and(|default| covers(default, value))
     }
 
+    pub(super) fn is_in_elements(&self) -> bool {
+        self.collection.is_some()
+    }
+
     pub(super) fn is_nested(&self) -> bool {
         self.parent.is_some()
     }
 
     /// Whether `body` has a place for it: it is at the top level, or the body has the object around it.
+    /// An omitted collection has no element, and so no default of one.
     pub(super) fn has_place_in(&self, body: &Json) -> bool {
+        if self.is_in_elements() {
+            return false;
+        }
         let Some(parent) = &self.parent else {
             return true;
         };
@@ -139,10 +175,30 @@ impl PossibleKey {
     }
 
     pub fn value<'a>(&self, body: &'a Json) -> Option<&'a Json> {
-        self.value_among(&Properties::of(body))
+        self.values_among(&Properties::of(body)).into_iter().next()
     }
 
-    pub(super) fn value_among<'a>(&self, properties: &Properties<'a>) -> Option<&'a Json> {
+    /// Its value, or in a collection that of each element.
+    pub(super) fn values_among<'a>(&self, properties: &Properties<'a>) -> Vec<&'a Json> {
+        let Some(names) = &self.collection else {
+            return self.value_among(properties).into_iter().collect();
+        };
+        let Some((_, collection)) = properties.0.iter().find(|(name, _)| names.contains(name))
+        else {
+            return Vec::new();
+        };
+        let is_whole_element = *names == self.properties;
+        let mut leaves = tree::leaves(collection.value);
+        leaves.retain(|(steps, value)| {
+            let is_its_member = steps
+                .iter()
+                .any(|step| self.properties.contains(&normalised(step)));
+            (is_whole_element || is_its_member) && !body::is_empty(value)
+        });
+        leaves.into_iter().map(|(_, value)| value).collect()
+    }
+
+    fn value_among<'a>(&self, properties: &Properties<'a>) -> Option<&'a Json> {
         let (_, member) = properties
             .0
             .iter()
