@@ -367,6 +367,9 @@ pub struct Attribute {
     pub description: String,
     #[serde(default, skip_serializing_if = "String::is_empty")]
     pub deprecated: String,
+    /// The `wire` of the sibling that replaces this deprecated argument. Both name one setting.
+    #[serde(default, skip_serializing_if = "String::is_empty")]
+    pub alias_of: String,
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub reasons: Reasons,
 }

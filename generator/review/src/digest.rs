@@ -27,6 +27,9 @@ pub fn attribute(attribute: &Attribute, object: &mut dyn FnMut(&AttributeMap) ->
     if !attribute.changes_with.is_empty() {
         of = json!({"of": of, "changes_with": attribute.changes_with});
     }
+    if !attribute.alias_of.is_empty() {
+        of = json!({"of": of, "alias_of": attribute.alias_of});
+    }
     if attribute.has_canonical_form() {
         of = json!({"of": of, "equal": [attribute.own_form(), attribute.joint_form()]});
     }

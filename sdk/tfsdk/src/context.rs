@@ -22,6 +22,7 @@ pub struct Context {
     /// How long a stop is ignored, and when it was first noticed.
     grace: Option<Arc<(Duration, OnceLock<Instant>)>>,
     pub(crate) added_attributes: Vec<String>,
+    pub(crate) former_state: Option<Arc<Value>>,
     extensions: Arc<Mutex<tonic::Extensions>>,
 }
 
@@ -139,6 +140,12 @@ impl Context {
     /// in the prior state, whatever the object has. Nested ones are named without indexes, as in `rules.port`.
     pub fn added_attributes(&self) -> &[String] {
         &self.added_attributes
+    }
+
+    /// In a read with [added attributes](Self::added_attributes), the state as it was stored. It has the values of the
+    /// attributes that have become write-only, which the prior state lacks. Otherwise null.
+    pub fn former_state(&self) -> &Value {
+        self.former_state.as_deref().unwrap_or(&Value::Null)
     }
 
     /// Whether the response may defer the operation. Otherwise deferring is an error.

@@ -18,7 +18,10 @@ pub fn attribute(
     set_if!(attribute.write_only, built.write_only());
     set_some!(built.clear(clear(attribute.effective_clear())));
     built = with_equality(built, attribute);
-    set_nonempty!(built.validate(slice(attribute.validators.iter().map(validator))));
+    let alias =
+        (!attribute.alias_of.is_empty()).then(|| call!(alias_of(text(&attribute.alias_of))));
+    let validators = attribute.validators.iter().map(validator).chain(alias);
+    set_nonempty!(built.validate(slice(validators)));
     built = with_default(built, attribute);
     set_nonempty!(built.deprecated(text(&attribute.deprecated)));
     set_nonempty!(built.doc(text(&attribute.description)));

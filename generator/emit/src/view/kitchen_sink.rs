@@ -43,6 +43,7 @@ pub fn attributes(text: &str) -> Attributes {
                 default: Some(Literal::String(text.to_owned())),
                 example: Some(Literal::String(text.to_owned())),
                 deprecated: text.to_owned(),
+                alias_of: "number".to_owned(),
                 description: text.to_owned(),
                 validators: vec![
                     Validator::LengthAtLeast(1),

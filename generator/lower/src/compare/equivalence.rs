@@ -1,5 +1,5 @@
 //! Compares the attributes of two models while ignoring descriptions, examples and reasons. Those change no plan, and
-//! are not read from the previous model. It also ignores their handling and conversions, which the lock does not keep.
+//! are not read from the previous model. It also ignores their handling, aliases and conversions, which the lock does not keep.
 
 use crate::model::{Attribute, AttributeMap, Kind};
 
@@ -21,7 +21,7 @@ pub fn kinds(old: &Kind, new: &Kind) -> bool {
 pub fn attribute(old: &Attribute, new: &Attribute) -> bool {
     macro_rules! equal {
         ($($field:ident)*) => {{
-            let Attribute { $($field,)* kind, description: _, example: _, handling: _, conversions: _, reasons: _ } = old;
+            let Attribute { $($field,)* kind, description: _, example: _, handling: _, alias_of: _, conversions: _, reasons: _ } = old;
             $(*$field == new.$field &&)* kinds(kind, &new.kind)
         }};
     }

@@ -86,6 +86,7 @@ pub use json_patch::{commands, scim_operations};
 pub use keywords::is_single;
 pub use names::noun;
 pub(crate) use names::{drop_modules, make_nouns, make_standalone, plain_name, plural, polish};
+pub(crate) use operations::element_key;
 pub use pagination::{is_page_parameter, paging, paging_by_pair};
 pub(crate) use path_template::without_format;
 pub use path_template::{fixed_segments, key, parameters, shared_parameters};

@@ -78,7 +78,7 @@ pub fn singleton(api: &Api, group: &Group, has_items: bool) -> Option<Proposal> 
     }
     let mut all_writes = [post, put, patch].into_iter().flatten();
     if let Some(delete) = at(Method::Delete)
-        && all_writes.any(|write| writes_one_element(api, read, write, delete))
+        && all_writes.any(|write| element_key(api, read, write, delete).is_some())
     {
         return None;
     }
@@ -119,8 +119,8 @@ pub fn singleton(api: &Api, group: &Group, has_items: bool) -> Option<Proposal> 
     })
 }
 
-/// Whether the read returns a list, of which the write and the delete both name one element, as by a `userId`.
-fn writes_one_element(api: &Api, read: usize, write: usize, delete: usize) -> bool {
+/// If the read returns a list, the property by which the write and the delete both name one element, such as `userId`.
+pub fn element_key(api: &Api, read: usize, write: usize, delete: usize) -> Option<String> {
     let operation = &api.operations[read];
     let returned = create::returned(api, operation, &operation.path);
     let taken = fields::inputs(api, &api.operations[write]);
@@ -131,7 +131,8 @@ fn writes_one_element(api: &Api, read: usize, write: usize, delete: usize) -> bo
             && operation.parameter(&input.name).is_none()
     };
     let of_delete = fields::inputs(api, &api.operations[delete]);
-    lists_objects(api, read) && of_delete.iter().any(names_element)
+    let key = of_delete.iter().find(|input| names_element(input))?;
+    lists_objects(api, read).then(|| key.name.clone())
 }
 
 /// Whether the read returns most of what the POST takes, which neither a list nor a search does.

@@ -71,6 +71,8 @@ facts! {
     NamedEnvelope = "envelope.named",
     /// The query of the update locates the object by it, so no update can change it.
     QueryScope = "replace.query_scope",
+    /// The upsert that serves as the update selects the object by it, so another value writes a second object.
+    UpsertKey = "replace.upsert_key",
     /// Requests describe the id, although the server assigns it.
     ServerAssignedId = "identity.server_assigned",
     ServerOwned = "field.server_owned",

@@ -285,6 +285,9 @@ fn reading(managed: Managed<'_>, address: &str, attribute: &Attribute) -> Vec<St
     if attribute.handling.strictness == Strictness::Similar {
         details.push("the server may normalise it without causing a diff".to_owned());
     }
+    if !attribute.alias_of.is_empty() {
+        details.push(format!("taken for an alias of {}", attribute.alias_of));
+    }
     if attribute.handling.lock_version {
         details.push("taken for the object's version".to_owned());
     }

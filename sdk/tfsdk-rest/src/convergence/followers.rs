@@ -16,7 +16,7 @@ use super::stale::{keys_in_edited_elements, keys_of_stale_members, stale_members
 use super::visit::{Place, Traversal, descend_if};
 use crate::declaration::{Attribute, Plan, Presence};
 use crate::value::followers::{Changes, Tie};
-use crate::value::{is_zero, member};
+use crate::value::{aliases, changed, is_zero, member};
 use tfsdk::Value;
 use tfsdk_conventions::id;
 
@@ -55,6 +55,9 @@ impl<'a> Followers<'a> {
     fn is_follower(&self, attribute: &Attribute) -> bool {
         let is_unconfigured =
             attribute.is_argument() && member(self.config, attribute.name).is_null();
+        if is_unconfigured && self.has_changed_alias(attribute) {
+            return true;
+        }
         if self.changes.is_empty() || !is_unconfigured {
             return false;
         }
@@ -67,6 +70,18 @@ impl<'a> Followers<'a> {
         }
         attribute.presence == Presence::OptionalComputed
             && is_tied(member(self.prior, attribute.name))
+    }
+
+    /// Whether the configuration changes or removes the setting of `attribute` under its other name.
+    fn has_changed_alias(&self, attribute: &Attribute) -> bool {
+        let is_changed = |used: &Attribute| {
+            let [new, old] = [self.config, self.prior].map(|object| member(object, used.name));
+            let is_left_to_server = new.is_null()
+                && used.may_be_computed()
+                && !self.memory.has(&top_level_key(used), Fact::Configured);
+            !is_left_to_server && changed(used, new, old)
+        };
+        aliases::other_names(self.attributes, attribute, self.prior).any(is_changed)
     }
 
     /// Gives the unknown slugs and mentions in `plan` their prior values, for a server that has rejected a request
@@ -135,7 +150,17 @@ impl<'a> Followers<'a> {
     /// The keys at which a default, if there is one, is outdated.
     fn outdated_keys(&self) -> Vec<String> {
         let is_name = |key: &String| key.rsplit('/').next().is_some_and(id::names_target);
-        let mut keys = Vec::new();
+        // An earlier release has taken the value of an alias for the default of its other name.
+        let outdated_by_alias = self.attributes.iter().filter(|attribute| {
+            let (key, kind) = (top_level_key(attribute), &attribute.kind);
+            let stored = self.memory.filled(&key, kind);
+            let stored = stored
+                .as_ref()
+                .unwrap_or(member(self.prior, attribute.name));
+            self.memory.value(&key, Fact::Default, kind).as_ref() == Some(stored)
+                && self.has_changed_alias(attribute)
+        });
+        let mut keys: Vec<String> = outdated_by_alias.map(top_level_key).collect();
         let traversal = Traversal::new(self.attributes, [self.prior]);
         traversal.inspect(self.config, |place, config, [prior]| {
             if self.has_derived_default(place, prior) {

@@ -11,7 +11,7 @@
 //! | What is saved after a failed update? | `half_applied` |
 //! | What is known about the server's behaviour? | `memory` |
 //! | What does the plan of an update show? | `plan`; `variants` after a change of the variant; `create_only` for removals that it cannot show |
-//! | What does an update send? | `removal` for removed arguments; `restore` for filled-in values; `theirs` for changes by others; `ignored` for arguments whose changes Terraform ignores. `edits` applies these to a request |
+//! | What does an update send? | `removal` for removed arguments; `restore` for filled-in values; `unshown` for sent ones that responses omit; `theirs` for changes by others; `ignored` for arguments whose changes Terraform ignores. `edits` applies these to a request |
 //! | What must an update not send back? | `followers` and `stale` for values derived from a changed argument; `lowered` for flags that the server has turned off |
 //! | Has a write changed more than its plan showed? | `unplanned` in an update; `unconfigured` without a prior state; `losses` for JSON that is no argument |
 //! | What does the practitioner learn of a difference? | `findings` describes it, and `observations` suggests a mapping key |
@@ -64,6 +64,7 @@ pub(crate) mod takeover;
 mod theirs;
 pub(crate) mod unconfigured;
 pub(crate) mod unplanned;
+pub(crate) mod unshown;
 pub(crate) mod variants;
 mod visit;
 

@@ -134,7 +134,7 @@ pub use then::{
 };
 pub use update::{Clear, Mask};
 pub use validator::{
-    Validator, at_least, at_least_one_of, at_most, conflicts_with, exactly_one_of, form,
+    Validator, alias_of, at_least, at_least_one_of, at_most, conflicts_with, exactly_one_of, form,
     greater_than, keys, length_at_least, length_at_most, less_than, multiple_of, needed_with,
     one_of, only_with, pattern, requires, size_at_least, size_at_most, unique,
 };

@@ -46,6 +46,8 @@ pub enum Validator {
     AtLeastOneOf(&'static [&'static str]),
     /// Exactly one of this attribute and these siblings must be set.
     ExactlyOneOf(&'static [&'static str]),
+    /// A deprecated name of the sibling with this property. A configuration may have both.
+    AliasOf(&'static str),
 }
 
 /// At least `characters` characters.
@@ -141,6 +143,11 @@ pub const fn conflicts_with(others: &'static [&'static str]) -> Validator {
 /// At least one of it and `others`.
 pub const fn at_least_one_of(others: &'static [&'static str]) -> Validator {
     Validator::AtLeastOneOf(others)
+}
+
+/// A deprecated name of the sibling with `property`.
+pub const fn alias_of(property: &'static str) -> Validator {
+    Validator::AliasOf(property)
 }
 
 /// Exactly one of it and `others`.

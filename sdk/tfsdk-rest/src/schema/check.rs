@@ -192,7 +192,9 @@ impl schema::Validator for Check {
             | Validator::ConflictsWith(others)
             | Validator::AtLeastOneOf(others)
             | Validator::ExactlyOneOf(others) => others.join(", "),
-            Validator::OnlyWith(..) | Validator::NeededWith(..) => String::new(),
+            Validator::OnlyWith(..) | Validator::NeededWith(..) | Validator::AliasOf(_) => {
+                String::new()
+            }
         }
     }
 
@@ -300,7 +302,8 @@ impl Check {
             | Validator::Requires(_)
             | Validator::ConflictsWith(_)
             | Validator::AtLeastOneOf(_)
-            | Validator::ExactlyOneOf(_) => true,
+            | Validator::ExactlyOneOf(_)
+            | Validator::AliasOf(_) => true,
             Validator::MultipleOf(divisor) => {
                 number(divisor, |number, divisor| number.is_multiple_of(divisor))
             }

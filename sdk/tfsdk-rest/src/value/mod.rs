@@ -7,11 +7,12 @@
 //! | What if the API has another shape than Terraform? | `projection`, `entries`, `wire_form` |
 //! | Where else do values come from? | `defaults`; `parse` for an import ID or the environment; `sample` for tracing attributes through a request |
 //! | Are two values the same? | `equality`, `format` and `canonical_form` as declared; `changes` in a plan; `respelling` for a string that the server has rewritten; `pairing` for the elements of two lists |
-//! | Has the server derived a value from an argument? | `followers` |
+//! | Has the server derived a value from an argument? | `followers`; `aliases` for two names of one setting |
 //! | What may be shown or stored? | `secrets`, `digest`, `plain_text`; `withheld` for the value of a write-only twin |
 //! | How is JSON without a declared type handled? | `untyped` encodes it, `embedded` finds documents in strings, and `time` parses times and durations |
 
 mod address;
+pub(crate) mod aliases;
 pub(crate) mod canonical_form;
 pub(crate) mod changes;
 mod computed;

@@ -14,6 +14,8 @@ pub(crate) struct Upgraded {
     pub(crate) state: Value,
     /// See [`Context::added_attributes`](crate::Context::added_attributes).
     pub(crate) added: Vec<String>,
+    /// See [`Context::former_state`](crate::Context::former_state).
+    pub(crate) former: Value,
     /// The addresses of the stored values that the schema lacks.
     surplus: Vec<String>,
 }
@@ -123,6 +125,11 @@ pub(super) fn read_json(target: &Target<'_>, json: &str) -> Result<Upgraded, Dia
             "the stored state is null. Remove the resource from the state and import it again.",
         ));
     }
+    let former = if differences.missing.is_empty() {
+        Value::Null
+    } else {
+        state.clone()
+    };
     let state = stored::storable(target.members(), state);
     let faults = stored::check_known(target, &state);
     if faults.has_errors() {
@@ -130,6 +137,7 @@ pub(super) fn read_json(target: &Target<'_>, json: &str) -> Result<Upgraded, Dia
     }
     Ok(Upgraded {
         state,
+        former,
         added: Vec::from_iter(differences.missing),
         surplus: Vec::from_iter(differences.surplus),
     })

@@ -45,10 +45,15 @@ impl Service {
     ) -> RpcResult<proto::upgrade_resource_state::Response> {
         let subject = self.subject(&request.type_name)?;
         let json = from_proto::raw_state(request.raw_state.as_ref())?;
-        let Upgraded { state, added, .. } = upgrade(subject.target(), request.version, json)
+        let Upgraded {
+            state,
+            added,
+            former,
+            ..
+        } = upgrade(subject.target(), request.version, json)
             .await
             .map_err(|found| subject.without_secret_keys(found))?;
-        self.additions.note(subject.name, &state, added);
+        self.additions.note(subject.name, &state, added, former);
         let mut diagnostics = Diagnostics::new();
         Ok(proto::upgrade_resource_state::Response {
             upgraded_state: subject.message(&state, &mut diagnostics),
@@ -65,7 +70,10 @@ impl Service {
             .subject_with_request_info(&request.type_name, client, request.provider_meta.as_ref())?
             .with_identity(request.current_identity.as_ref())?;
         let prior = subject.value("state", request.current_state.as_ref())?;
-        subject.context.added_attributes = self.additions.take(subject.name, &prior);
+        if let Some((added, former)) = self.additions.take(subject.name, &prior) {
+            subject.context.added_attributes = added;
+            subject.context.former_state = Some(former.into());
+        }
         let private = from_proto::private(&request.private)?;
         let mut result = match self.registry.status() {
             ProviderStatus::Deferred(reason) if subject.context.allows_deferral() => {

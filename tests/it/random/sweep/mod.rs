@@ -6,7 +6,7 @@
 //! `pinned` has the combinations that are too rare for a short run, `whole` the draws that others disturb,
 //! `inferred` the shapes on which mapping version 5 guesses, `objects` the lists whose objects have their own requests,
 //! `expressions` the conversions in jq, `canonical_forms` its equalities, `twins` the histories of a secret with a write-only twin, `spellings` the same draws with twins and maps,
-//! `outputs` the computed values that change with some arguments,
+//! `outputs` the computed values that change with some arguments, `standards` SCIM, masks in the body and finalizers,
 //! and `claims` the comparison of sheets with what their providers do.
 //!
 //! `SEED` sets the first seed and `DRAWS` their number. `DRAWS=1` prints the document, the mapping, and each request and
@@ -34,6 +34,7 @@ mod report;
 mod run;
 mod server;
 mod spellings;
+mod standards;
 mod steps;
 pub mod stops;
 mod transcript;

@@ -244,7 +244,7 @@ pub(super) fn attribute(
     let mut found = differences!(old, new, log, Attribute {
         wire sent_at plan changes_with sent returned inline whole clear reset equality
     } except {
-        kind as_map presence replaces replaces_when sensitive write_only default validators example description deprecated handling conversions reasons
+        kind as_map presence replaces replaces_when sensitive write_only default validators example description deprecated alias_of handling conversions reasons
     });
     if let [Some(old), Some(new)] = [&old.kind, &new.kind].map(string_encoding) {
         found.extend(structure::compare("kind", [old, new], &log.renames));

@@ -72,6 +72,7 @@ pub fn argument(attribute: &Attribute) -> Attribute {
         default: None,
         validators: Vec::new(),
         example: None,
+        alias_of: String::new(),
         handling: Handling::default(),
         conversions: None,
         reasons: suspicions.cloned().collect(),

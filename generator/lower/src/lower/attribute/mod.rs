@@ -12,6 +12,7 @@
 //! | Which type does an attribute have? | `kind`, `documented_names`, `variants`, `additional_properties` |
 //! | Is it required, optional or computed, and what does removing it do? | `presence`, `settings`, `labelled_enum`, `required_in_tests` |
 //! | When are two values equal? | `equality`, `unordered` |
+//! | Is it a deprecated name of another argument? | `aliases` |
 //! | Is it a secret? | `listed_secrets`, `likely_secrets` |
 //! | What becomes of a property with one value? | `only_values`, `visible_constants`, `update_constant` |
 //! | What do vendor extensions change? | `extensions` |
@@ -22,6 +23,7 @@
 
 pub mod additional_properties;
 pub mod address;
+mod aliases;
 mod budget;
 pub mod cache;
 pub mod collision;

@@ -5,8 +5,8 @@ use super::corrections::{reference, undocumented};
 use super::placement::{self, Unplaced};
 use super::scope::Scope;
 use super::{
-    additional_properties, extensions, from_field, only_values, relocated, required_in_tests,
-    undescribed, update_constant, variants, visible_constants,
+    additional_properties, aliases, extensions, from_field, only_values, relocated,
+    required_in_tests, undescribed, update_constant, variants, visible_constants,
 };
 use crate::lower::field::per_body::Shapes;
 use crate::lower::field::{Field, compatibility};
@@ -56,6 +56,7 @@ pub fn lower(api: &Api, shapes: &Shapes, scope: &Scope) -> AttributeMap {
     let (placed, unplaced) = placement::apply(api, &shapes, scope);
     let mut attributes = field_attributes(api, unplaced, scope);
     tags.explain(&mut attributes);
+    aliases::mark(&mut attributes);
     relocated::add(placed, scope, &mut attributes);
     additional_properties::add(
         api,

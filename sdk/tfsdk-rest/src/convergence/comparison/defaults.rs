@@ -15,8 +15,8 @@
 use super::Comparison;
 use super::node::{Keys, Node, Role};
 use crate::convergence::memory::Fact;
-use crate::declaration::{Equality, Kind, Presence};
-use crate::value::is_zero;
+use crate::declaration::{Attribute, Equality, Kind, Presence};
+use crate::value::{aliases, is_zero, member};
 use tfsdk::Value;
 
 impl Comparison<'_> {
@@ -24,6 +24,10 @@ impl Comparison<'_> {
     /// marks `node` so that the comparison accepts any.
     pub(super) fn learn_member(&mut self, parent: &Node<'_>, node: &mut Node<'_>) {
         self.learn_configured(node);
+        // A name that users have given up for the other one is not removed: the server fills it in from now on.
+        if node.expected.is_null() && is_set_by_other_name(parent, node) {
+            node.prior = &Value::Null;
+        }
         if !node.attribute.returned || node.attribute.write_only {
             return;
         }
@@ -90,7 +94,9 @@ impl Comparison<'_> {
         let attribute = node.attribute;
         // Only the removal of such an argument can lead back to a default.
         let is_needed = attribute.is_reset() || attribute.presence == Presence::Optional;
-        let default = if is_needed && shows_default(parent, node) {
+        let default = if is_set_by_other_name(parent, node) {
+            None
+        } else if is_needed && shows_default(parent, node) {
             Some(node.stored.clone())
         } else {
             let known = self.memory.value(&keys.old, Fact::Default, node.kind);
@@ -142,6 +148,14 @@ fn leave_to_server(node: &mut Node<'_>) {
     if !needs_keys {
         node.keys = None;
     }
+}
+
+/// Whether users configure the setting of `node` only under its other name, as `token_policies` by its alias `policies`.
+fn is_set_by_other_name(parent: &Node<'_>, node: &Node<'_>) -> bool {
+    let is_configured = |other: &Attribute| !member(parent.config, other.name).is_null();
+    node.config.is_null()
+        && aliases::other_names(parent.kind.members(), node.attribute, parent.prior)
+            .any(is_configured)
 }
 
 /// Whether the write left the argument unset, and the server chose a new value for it.

@@ -5,7 +5,7 @@
 //! "/size": {"default": 3, "configured": true}     Default and Configured
 //! ```
 //!
-//! The first four facts have a value. Any other is `true` or absent.
+//! The first five facts have a value. Any other is `true` or absent.
 
 /// A fact about one value. The names are part of the stored format.
 #[derive(Clone, Copy, Debug)]
@@ -18,6 +18,8 @@ pub(in crate::convergence) enum Fact {
     Digest,
     /// The value that the server chose when none was configured.
     Default,
+    /// The sent value, which responses omit. Null for a secret.
+    Unshown,
     /// This optional and computed argument was configured in the last apply.
     Configured,
     /// The server has turned this unconfigured flag off in an update, so plans leave it to the server.
@@ -49,6 +51,7 @@ impl Fact {
             Self::Stored => "stored",
             Self::Digest => "digest",
             Self::Default => "default",
+            Self::Unshown => "unshown",
             Self::Configured => "configured",
             Self::Lowered => "lowered",
             Self::Read => "read",

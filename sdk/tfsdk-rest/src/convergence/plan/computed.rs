@@ -6,6 +6,7 @@
 //! name, from "My Shop"         slug = "my-shop", and url = "/shops/my-shop"
 //! owner.id                     owner.name
 //! size_gb                      size_mb, which conflicts with it
+//! policies                     token_policies, of which it is an alias
 //! type, from "tcp" to "http"   path, which only the new variant has
 //! a list without keys          the ids of its elements, if the request lacks them
 //! ```
@@ -16,7 +17,7 @@ use crate::convergence::stale::stale_members;
 use crate::convergence::visit::{Place, Then, Traversal};
 use crate::declaration::{Attribute, Equality, Kind, Plan, Presence, Resource};
 use crate::value::followers::{Changes, Tie};
-use crate::value::{changed, collection, declared, elements, member, put};
+use crate::value::{aliases, changed, collection, declared, elements, member, put};
 use crate::wire::request::is_of_another_variant;
 use tfsdk::Value;
 use tfsdk_conventions::id;
@@ -37,6 +38,7 @@ pub(crate) fn predict_computed(
     // An id may be among them, and the object's URL then changes too.
     expect_dependent_outputs(resource, config, prior, plan);
     make_conflicting_unknown(attributes, config, prior, plan);
+    make_aliases_unknown(attributes, config, prior, plan);
     let prediction = Prediction {
         changes,
         identity: Identity::of(resource, prior, plan),
@@ -133,6 +135,7 @@ impl Prediction<'_> {
             && attribute.may_be_computed()
             && is_of_another_variant(attribute, prior_parent);
         make_conflicting_unknown(attribute.kind.members(), config, prior, planned);
+        make_aliases_unknown(attribute.kind.members(), config, prior, planned);
 
         let is_output = attribute.presence == Presence::Computed && attribute.returned;
         // The object's own URL stays as long as its ids do.
@@ -210,6 +213,20 @@ fn make_conflicting_unknown(
             if other.is_argument() && is_chosen_by_server(other, member(config, other.name)) {
                 put(planned, other.name, Value::unknown());
             }
+        }
+    }
+}
+
+/// Makes the unconfigured name of a setting unknown if the plan changes or removes it under its other name.
+fn make_aliases_unknown(members: &[Attribute], config: &Value, prior: &Value, planned: &mut Value) {
+    if planned.as_object().is_none() {
+        return;
+    }
+    for [used, other] in aliases::pairs(members, prior) {
+        let [new, old] = [&*planned, prior].map(|object| member(object, used.name));
+        let may_change = new.is_unknown() || changed(used, new, old);
+        if may_change && is_chosen_by_server(other, member(config, other.name)) {
+            put(planned, other.name, Value::unknown());
         }
     }
 }

@@ -10,13 +10,16 @@ use crate::convergence::visit::{Then, Traversal, any_inside};
 use crate::declaration::{Attribute, Kind};
 use tfsdk::Value;
 
+const SENT_VALUES: [Fact; 2] = [Fact::Sent, Fact::Unshown];
+
 /// `memory` without such values; `None` if it has none.
 pub(crate) fn without_write_only(
     attributes: &'static [Attribute],
     memory: &Memory,
     state: &Value,
 ) -> Option<Memory> {
-    if !memory.has_anywhere(Fact::Sent) || !Kind::Object(attributes).has(is_write_only) {
+    let has_values = SENT_VALUES.iter().any(|fact| memory.has_anywhere(*fact));
+    if !has_values || !Kind::Object(attributes).has(is_write_only) {
         return None;
     }
     let mut cleaned = memory.clone();
@@ -26,8 +29,10 @@ pub(crate) fn without_write_only(
         if !is_write_only(attribute) && !attribute.kind.has(is_write_only) {
             return Then::Skip;
         }
-        let sent = memory.value(&place.key, Fact::Sent, &attribute.kind);
-        if sent.is_some_and(|sent| has_write_only_value(attribute, &sent)) {
+        let mut sent = SENT_VALUES
+            .iter()
+            .filter_map(|fact| memory.value(&place.key, *fact, &attribute.kind));
+        if sent.any(|sent| has_write_only_value(attribute, &sent)) {
             cleaned.forget(&place.key);
         }
         Then::Descend

@@ -25,7 +25,7 @@ pub(crate) use same_object::has_another_id;
 pub(crate) use search::{find, find_lost};
 
 use crate::declaration::Attribute;
-use crate::value::member;
+use crate::value::{aliases, member};
 use std::collections::BTreeSet;
 use tfsdk::Value;
 
@@ -79,5 +79,6 @@ pub(super) fn has_alternative(
     let is_set =
         |other: &Attribute| !matches!(member(object, other.name), Value::Null | Value::Unknown(_));
     let mut conflicting = siblings.iter().filter(|other| other.excludes(attribute));
-    attribute.is_form() || conflicting.any(is_set)
+    let has_alias = aliases::other_names(siblings, attribute, object).any(is_set);
+    attribute.is_form() || has_alias || conflicting.any(is_set)
 }

@@ -2,7 +2,7 @@
 //!
 //! | `DELETE /drinks/7` returns | The destroy fails if |
 //! | --- | --- |
-//! | 404 | The 404 may come from a proxy, the client has no access, or the read or the list still has the object |
+//! | 404 | The 404 may come from a proxy, the client has no access, the read or the list still has the object, or its id may be the parent's |
 //! | 403, which the mapping lists under `gone` | The list still has the object, or all related requests are denied |
 //! | `200 {"error": "in use"}` | No read shows that the object is gone |
 
@@ -10,6 +10,7 @@ use super::{access, anonymous, denial, proxy};
 use crate::declaration::Resource;
 use crate::exchange::{Accepted, Exchange};
 use crate::failure::Failure;
+use crate::resource::identity::parent_id;
 use crate::resource::lookup::in_list::{self, Listed};
 use crate::resource::lookup::occupant;
 use crate::resource::write::Write;
@@ -33,6 +34,12 @@ pub(crate) async fn confirm_deleted(
             resource, exchange, gone, known, listed,
         ))
         .await;
+    }
+    if parent_id::shared_with_parent(declaration, known).is_some() {
+        return Err(gone.advise(
+            "The state has the ID of the object's parent as its own, so the object may still exist. Look it up in the \
+             API and delete it there, then remove it from the state with `terraform state rm`.",
+        ));
     }
     // A response that the mapping identifies as the API's own needs no check.
     let Some(missing) = gone.not_found() else {

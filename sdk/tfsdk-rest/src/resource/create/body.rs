@@ -7,6 +7,7 @@
 //! | `[{"id": 6, "name": "Cola"}, {"id": 7, "name": "Tea"}]` | The one element that agrees with the plan |
 //! | `{"data": {"id": 7}, "token": "…"}` | The object, with the `token` that no read returns |
 //! | `{"id": 900, "state": "queued"}`, to be polled at `/tasks/900` | No object |
+//! | `{"id": "north"}` for `POST /stands/north/drinks`, if nothing reads drinks | No object |
 
 use super::creation::Creation;
 use crate::declaration::{Attribute, Kind, Resource, Told};
@@ -15,8 +16,9 @@ use crate::failure::Failure;
 use crate::private_state::Underway;
 use crate::resource::identity::evidence::Evidence;
 use crate::resource::identity::likeness::Likeness;
+use crate::resource::identity::{self, parent_id};
 use crate::value::canonical_form::Respelling;
-use crate::value::{View, declared, equal_for, member, pointer, put, wire_form};
+use crate::value::{View, at, declared, equal_for, member, pointer, put, wire_form};
 use crate::wire;
 use crate::wire::location;
 use crate::wire::response::{self, Decoded};
@@ -144,6 +146,22 @@ pub(super) fn describes_task(
     }
     // A task has none of the planned values.
     Likeness::of(attributes, evidence.name, plan, returned).same == 0
+}
+
+/// Whether `returned` is the parent: it has the parent's id, and none of the planned values. The first child of parent 1
+/// may well be number 1, so a number counts only if `find` can supply the id.
+pub(super) fn describes_parent(creation: &Creation<'_>, returned: &Value) -> bool {
+    let (declaration, plan) = (creation.declaration, creation.plan);
+    let mut ids = plan.clone();
+    let Some(name) = identity::own_id(declaration).filter(|name| creation.is_assigned(name)) else {
+        return false;
+    };
+    put(&mut ids, name, at(returned, name).clone());
+    let Some(id) = parent_id::shared_with_parent(declaration, &ids) else {
+        return false;
+    };
+    let may_be_chance = id.parse::<u64>().is_ok() && declaration.binding.find.is_none();
+    !may_be_chance && Likeness::of(declaration.attributes, name, plan, returned).same == 0
 }
 
 /// Adds to `object` the values that only the create returns, such as a secret key. Also searches the envelope.

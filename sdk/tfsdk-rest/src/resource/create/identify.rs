@@ -91,6 +91,7 @@ fn decode_created(creation: &Creation<'_>, evidence: Option<&Evidence>) -> (NewO
             body::describes_task(creation, evidence, &underway, &returned.value)
         });
     }
+    returned.take_if(|returned| body::describes_parent(creation, &returned.value));
     let mut values = nothing(attributes);
     if let Some(returned) = &mut returned {
         unusable.ids = identity::take_unusable_ids(declaration, &mut returned.value);

@@ -9,6 +9,7 @@
 //! | What is Terraform's resource identity, and which values does it have? | `schema` |
 //! | Which values of a response may be the id? | `evidence`, `ids_in_body` |
 //! | How does a suggested mapping line name such a value? | `place` |
+//! | Is an id that no read verifies the parent's? | `parent_id` |
 //! | Is an object that was read the expected one? | `likeness` |
 //! | Has another resource instance taken over this object? | `instances`, `object_key` |
 //! | Has the server given the id to another object? | `reused_id` |
@@ -18,6 +19,7 @@ mod ids_in_body;
 pub(crate) mod instances;
 pub(crate) mod likeness;
 pub(super) mod object_key;
+pub(crate) mod parent_id;
 pub(crate) mod place;
 pub(crate) mod reused_id;
 pub(crate) mod schema;

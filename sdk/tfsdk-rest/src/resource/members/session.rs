@@ -15,7 +15,7 @@ use super::parent::ParentWrite;
 use super::sent_edit::SentEdit;
 use super::slots::{Lists, Origin, Situation, Slot};
 use super::snapshot::Snapshot;
-use crate::convergence::keep_secrets;
+use crate::convergence::{keep_secrets, unshown};
 use crate::declaration::{Attribute, Presence};
 use crate::failure::Failure;
 use crate::resource::preserve::contested;
@@ -119,7 +119,8 @@ impl<'a> Session<'a> {
             ..
         } = self.parent;
         let list = self.list;
-        let prior = elements(member(content.prior, list.attribute.name));
+        let held = unshown::with_removed(self.parent.decision, &resource.memory(), content.prior);
+        let prior = elements(member(&held, list.attribute.name));
         let decided = self.decided();
         let were_sent_with_parent = list.was_in_create(situation);
 

@@ -18,8 +18,8 @@ use crate::resource::state::applied;
 use crate::resource::{RestResource, import, read, waiting};
 use crate::schema::timeouts;
 use std::sync::Arc;
-use tfsdk::Value;
 use tfsdk::resource::{ReadRequest, ReadResponse};
+use tfsdk::{Context, Value};
 
 pub(super) async fn run(
     resource: &RestResource,
@@ -33,7 +33,7 @@ pub(super) async fn run(
     let response = &mut *private_guard.response;
     // There is advice only in the first read after an import.
     let (import_advice, prior) = (import::import_advice(resource), request.prior);
-    let new_attributes = request.context.added_attributes();
+    let context = request.context;
     if resource.private.get().is_being_imported() {
         // Later plans must not add a provider default, such as `project`, that the object was imported without.
         provider_defaults::note_unset_scopes(resource, prior);
@@ -54,7 +54,7 @@ pub(super) async fn run(
     };
     let predecessor_state = is_from_predecessor.then_some(prior);
     hide_inherited(resource, predecessor_state, state);
-    hide_new_attributes(resource, new_attributes, prior, state);
+    hide_new_attributes(resource, context, prior, state);
     if resource.private.get().needs_replacement() {
         half_made::prepare_state(resource.declaration, state);
     }
@@ -95,17 +95,18 @@ fn report_import(
     failure.report(resource.cannot("import"), &mut response.diagnostics);
 }
 
-/// Moves the values of the attributes that were `added` to the schema from `state` into the memory.
+/// Moves the values of the attributes that were added to the schema from `state` into the memory.
 fn hide_new_attributes(
     resource: &RestResource,
-    added: &[String],
+    context: &Context,
     prior: &Value,
     state: &mut Value,
 ) {
+    let added = context.added_attributes();
     if added.is_empty() {
         return;
     }
-    applied::note_untracked(resource, added);
+    applied::note_untracked(resource, added, context.former_state());
     let mut record = resource.private.get();
     let memory = Arc::make_mut(&mut record.memory);
     hide_added(resource.declaration.attributes, added, memory, prior, state);

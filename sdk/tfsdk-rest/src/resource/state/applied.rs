@@ -29,6 +29,7 @@ pub(crate) fn note_applied(resource: &RestResource, config: &Value) {
         record.memory = memory.into();
     }
     record.resend = None;
+    record.is_newly_imported = false;
     record.create_only = create_only::configured(declaration, config);
     record.configured = Some(ignored::outline(declaration.attributes, config));
 }
@@ -42,6 +43,11 @@ pub(crate) fn recall_applied(
     prior: &Value,
 ) {
     let attributes = declaration.attributes;
+    // The first version of a value that differs from the one in the former state is a change.
+    let digests = &record.write_only;
+    record
+        .untracked
+        .retain(|secret| !write_only_versions::differs_from_sent(digests, secret, config));
     let Some(outline) = &record.configured else {
         return;
     };
@@ -85,18 +91,23 @@ pub(crate) fn recall_applied(
 }
 
 /// Records the write-only arguments that have just gained a version attribute, such as `password_version`, among the
-/// attributes `added` to the schema. The value that was last sent for them is unknown, so a plan does not take the
-/// first version for a change.
-pub(crate) fn note_untracked(resource: &RestResource, added: &[String]) {
+/// attributes `added` to the schema. A plan does not take the first version for a change, unless the `former` state had
+/// another value.
+pub(crate) fn note_untracked(resource: &RestResource, added: &[String], former: &Value) {
+    let declaration = resource.declaration;
     let is_added = |name: &str| added.iter().any(|added| added == name);
-    for (secret, version) in resource.declaration.binding.versions {
+    let mut record = resource.private.get();
+    for (secret, version) in declaration.binding.versions {
         // If the argument is new too, no earlier release can have sent it.
-        if is_added(version) && !is_added(secret) {
-            resource
-                .private
-                .get()
-                .untracked
-                .insert((*secret).to_owned());
+        if !is_added(version) || is_added(secret) {
+            continue;
+        }
+        record.untracked.insert((*secret).to_owned());
+        // An import or another provider may have stored a hash.
+        if record.created
+            && let Some(digest) = write_only_versions::digest_of_former(declaration, secret, former)
+        {
+            record.write_only.insert((*secret).to_owned(), digest);
         }
     }
 }

@@ -19,9 +19,9 @@ use crate::resource::plan::write_only_versions;
 use crate::resource::preserve::unchanged;
 use crate::resource::write::{self, FollowUp, follow_ups};
 use crate::resource::{RestResource, members, switches};
-use crate::value::{at, canonical_form, member, put};
+use crate::value::{aliases, at, canonical_form, member, put};
 use crate::wire;
-use crate::wire::request::{Content, Decision, Phase, View, carries, explicit_null, kind};
+use crate::wire::request::{Content, Decision, Effect, Phase, View, carries, explicit_null, kind};
 use tfsdk::Value;
 
 /// The requests of an update.
@@ -50,7 +50,9 @@ pub(crate) fn decide(resource: &RestResource, planned: Content<'_>, ignored: Ign
     let prior = prior_to_change(resource.declaration, &memory, planned);
     let mut decision = Decision::between(attributes, planned, wanted, prior, ignored);
     decision.record_removals(planned.plan, &with_removals);
+    decision.keep_unshown(&memory);
     add_dependents(resource.declaration, &mut decision);
+    add_new_names(&mut decision);
 
     // `exact_writes: false` states that a full update needs the unchanged secrets.
     let is_full = |update: &Operation| View::of(update) == View::Whole;
@@ -90,6 +92,19 @@ fn add_dependents(declaration: &'static Resource, decision: &mut Decision) {
     }
 }
 
+/// Makes `decision` send a setting under the name to which users have moved it. The removal of the other would clear it.
+fn add_new_names(decision: &mut Decision) {
+    for [used, other] in aliases::pairs(decision.attributes, decision.content().prior) {
+        let config = decision.content().config;
+        let is_moved = !member(config, used.name).is_null()
+            && member(config, other.name).is_null()
+            && decision.effect(other).is_change();
+        if is_moved && decision.effect(used) == Effect::Keep {
+            decision.resend(used.name);
+        }
+    }
+}
+
 /// The prior state against which changes are found. It differs from Terraform's in three ways:
 ///
 /// - It has the planned spelling of each value with the same canonical form.
@@ -123,14 +138,18 @@ fn prior_to_change(declaration: &'static Resource, memory: &Memory, planned: Con
 pub(crate) fn add_unconfirmed(resource: &RestResource, decision: &mut Decision) -> bool {
     let mut values = unconfirmed::unconfirmed(resource, decision);
     values.retain(|value| value.can_be_sent && !decision.is_ignored(&value.address));
+    let has_unshown_removals = decision.clear_unshown(&resource.memory());
     for value in &values {
+        if !value.is_configured {
+            decision.take_unknown_for_removal(&value.address);
+        }
         if value.is_in_collection {
             decision.doubt_in_elements(&value.address);
         } else {
             decision.doubt(&value.address);
         }
     }
-    !values.is_empty()
+    has_unshown_removals || !values.is_empty()
 }
 
 /// The operations that carry a change. A follow-up that sets no attribute follows every main request.

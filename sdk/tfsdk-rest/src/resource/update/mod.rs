@@ -52,6 +52,7 @@ use super::write::renewed_secrets;
 use super::{RestResource, import};
 use crate::client::observe::Adaptation;
 use crate::convergence::ignored::Ignored;
+use crate::convergence::unshown;
 use crate::exchange::Exchange;
 use crate::failure::Failure;
 use crate::hooks::Known;
@@ -136,7 +137,8 @@ pub(super) async fn update_locked(
         content,
         decision,
     };
-    let mut members = members::changed_collections(declaration, plan, prior);
+    let held = unshown::with_removed(decision, &resource.memory(), prior);
+    let mut members = members::changed_collections(declaration, plan, &held);
     let outcome = send_and_verify(update, &mut members, response).await;
 
     if exchange.ledger().has_written() {

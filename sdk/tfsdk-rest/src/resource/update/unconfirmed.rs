@@ -7,11 +7,12 @@
 //! apply  any update                                sends "old", which ends the doubt
 //! ```
 //!
-//! A sent value that the response omits is unconfirmed too. A read that shows a value confirms it.
+//! A sent value that the response omits is unconfirmed too, and `convergence::unshown` knows the elements that have it.
+//! A read that shows a value confirms it.
 
 use crate::convergence::findings::Mismatch;
 use crate::convergence::{Difference, observations};
-use crate::declaration::{Attribute, Clear, Presence};
+use crate::declaration::{Attribute, Presence};
 use crate::failure::Warning;
 use crate::resource::state::settle::Written;
 use crate::resource::write::{self, DESCEND, SKIP_MEMBERS, check};
@@ -27,7 +28,7 @@ use tfsdk::{Diagnostics, Value};
 /// An unconfirmed value that the plan does not change.
 pub(super) struct Unconfirmed {
     pub address: String,
-    is_configured: bool,
+    pub is_configured: bool,
     pub is_in_collection: bool,
     /// Whether an update can bring it in line with the configuration.
     pub can_be_sent: bool,
@@ -64,7 +65,7 @@ pub(super) fn unconfirmed(resource: &RestResource, decision: &Decision) -> Vec<U
             .rsplit_once('.')
             .map_or(config, |(outer, _)| at(config, outer));
         let can_be_cleared =
-            !is_imported && is_cleared_on_removal(attribute) && !is_unavailable(attribute, holder);
+            !is_imported && attribute.is_cleared_on_removal() && !is_unavailable(attribute, holder);
         // An address inside a list or map does not say which element is meant, so that value can only be cleared in all.
         let is_in_collection = declared(resource.declaration.attributes, &address).is_none();
         let is_sendable = if is_in_collection {
@@ -110,21 +111,13 @@ pub(super) fn settle(resource: &RestResource, config: &Value) {
         .retain(|address| is_left_to_server(&places::chain(attributes, address), config));
 }
 
-/// Whether an update would clear an unconfigured value that the object may still have.
-pub(crate) fn has_pending_removal(resource: &RestResource, decision: &Decision) -> bool {
-    let values = unconfirmed(resource, decision);
-    values
-        .iter()
-        .any(|value| value.can_be_sent && !value.is_configured)
-}
-
-/// Whether removing the argument from the configuration makes an update clear it on the server. With `clear: omit`, no
-/// request does.
-fn is_cleared_on_removal(attribute: &Attribute) -> bool {
-    attribute.is_argument()
-        && !attribute.keeps_last_value()
-        && !attribute.write_only
-        && attribute.clear != Clear::Omit
+/// The addresses of the unconfigured values that the object may still have, and that an update would clear.
+pub(crate) fn pending_removals(resource: &RestResource, decision: &Decision) -> Vec<String> {
+    unconfirmed(resource, decision)
+        .into_iter()
+        .filter(|value| value.can_be_sent && !value.is_configured)
+        .map(|value| value.address)
+        .collect()
 }
 
 /// Warns in a plan. `decision` has only the changes that the plan shows.
@@ -150,7 +143,8 @@ pub(crate) fn warn_of_unconfirmed_values(
         } else if is_configured {
             "The next update of this object sends it again."
         } else {
-            "The next update of this object clears it. Only a partial one spares a value under `ignore_changes`."
+            "The next update of this object clears it. If this plan has none, apply an empty value for it first. Only a \
+             partial update spares a value under `ignore_changes`."
         };
         Warning::Unfinished.report(
             "The API may have another value than the state",

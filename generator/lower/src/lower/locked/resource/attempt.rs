@@ -13,7 +13,7 @@
 //! Each misfit adds to the `Concessions`, the decisions that the next merge leaves to inference. The loop ends when
 //! there is nothing left to concede.
 
-use super::{deferred, merge, paths, try_lower};
+use super::{deferred, harm, merge, paths, try_lower};
 use crate::check;
 use crate::lower::context::Subject;
 use crate::lower::context::trial::Trial;
@@ -108,7 +108,8 @@ impl<'a> Attempt<'a> {
             &mut merged,
             &mut sink,
         );
-        let unsafe_delete = paths::refuse_delete(self, &as_inferred, &merged);
+        let unsafe_delete = paths::refuse_delete(self, &as_inferred, &merged)
+            .or_else(|| harm::refuse_unverified_key(self.subject, &as_inferred, &merged));
         for diagnostic in open_question.into_iter().chain(unsafe_delete) {
             sink.push(diagnostic);
         }

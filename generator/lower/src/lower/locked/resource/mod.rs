@@ -14,6 +14,7 @@
 //! | What becomes of mapping lines for attributes that only the lock has? | `deferred` |
 //! | In which order are its parts merged? | `merge` |
 //! | Does it keep its key? | `key` |
+//! | Would that key leave objects behind without an error? | `harm` |
 //! | Which requests does it send, and which attributes do they need? | `requests`, `follow_ups` |
 //! | Which attributes fill their paths, and when must the mapping decide that? | `paths` |
 //! | Which value marks a deleted object? | `soft_delete` |
@@ -23,6 +24,7 @@
 mod attempt;
 mod deferred;
 mod follow_ups;
+mod harm;
 mod key;
 mod merge;
 mod paths;
@@ -49,6 +51,21 @@ use crate::openapi::Api;
 /// Lowers a resource, with the decisions that the lock keeps. If it keeps any, the resource as inferred is stored in
 /// `lock.inferred`. `variant` selects one of the resources that are split from a `oneOf`.
 pub fn lower(
+    subject: Subject<'_>,
+    lock: &Lock<'_>,
+    variant: Option<&str>,
+    sink: &mut Sink,
+) -> Result<Resource, String> {
+    let resource = lower_and_merge(subject, lock, variant, sink)?;
+    if let Some(error) = harm::refuse_id_of_parent(subject, &resource)
+        .or_else(|| harm::refuse_element_as_singleton(subject, &resource))
+    {
+        sink.push(error);
+    }
+    Ok(resource)
+}
+
+fn lower_and_merge(
     subject: Subject<'_>,
     lock: &Lock<'_>,
     variant: Option<&str>,

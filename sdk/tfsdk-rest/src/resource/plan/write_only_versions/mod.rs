@@ -20,6 +20,7 @@ use crate::declaration::{Attribute, Clear, Resource};
 use crate::private_state::Record;
 use crate::resource::{RestResource, write};
 use crate::value::{at, digest, put, untyped};
+use std::collections::BTreeMap;
 use tfsdk::{AttributePath, Value};
 
 /// Converts an address such as `auth.password` to Terraform's path.
@@ -47,6 +48,32 @@ pub(super) fn with_sent_values(
         put(&mut completed, address, at(plan, address).clone());
     }
     completed
+}
+
+/// The digest of the create-only `secret` in the `former` state, of a release in which it was not write-only. Any other
+/// secret is simply sent again with its first version.
+pub(crate) fn digest_of_former(
+    resource: &Resource,
+    secret: &str,
+    former: &Value,
+) -> Option<String> {
+    let versions = resource.binding.versions.iter();
+    let (_, version) = versions.copied().find(|(address, _)| *address == secret)?;
+    let around_version = chain(resource, &path(version));
+    if !around_version.iter().any(|attribute| attribute.replaces) {
+        return None;
+    }
+    digest::of(&digest_input(at(former, secret))?)
+}
+
+/// Whether `config` has a known value for `secret` that does not match its entry in `digests`.
+pub(crate) fn differs_from_sent(
+    digests: &BTreeMap<String, String>,
+    secret: &str,
+    config: &Value,
+) -> bool {
+    let both = digests.get(secret).zip(digest_input(at(config, secret)));
+    both.is_some_and(|(sent, configured)| !digest::matches(sent, &configured))
 }
 
 /// Whether the mapping says how to clear the write-only value at `address`, and an update can do that.

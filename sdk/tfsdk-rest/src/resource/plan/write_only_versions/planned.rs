@@ -5,7 +5,7 @@
 //! | --- | --- | --- |
 //! | `VersionConfigured` | Any, if the version is configured | As configured |
 //! | `Unchanged` | Matches the digest | 1 |
-//! | `FirstTracked` | Is create-only, and was sent by a release that kept no digest | 2, without a replacement |
+//! | `FirstTracked` | Is create-only, and was sent by a release that kept neither it nor a digest | 2, without a replacement |
 //! | `Undetectable` | Is create-only, and the object is imported or has no digest | 1: a new one would replace it on a guess |
 //! | `Unknown` | Is not known yet | Unknown |
 //! | `NewValue` | Has another value | 2, with a replacement if no update can send it |
@@ -84,7 +84,7 @@ struct Secret<'a> {
 impl Secret<'_> {
     fn planned_version(&self, plan: &Value, diagnostics: &mut Diagnostics) -> Value {
         // The warning also applies if users set the version themselves.
-        if self.starts_tracking() {
+        if self.starts_tracking() && self.digest().is_none() {
             warn_of_tracking(self.address, diagnostics);
         }
         match self.case() {

@@ -28,6 +28,7 @@ pub(crate) use unknown::{fill_unknown, fill_unreturned, plan_or_prior};
 use super::differences::{self, Outcome};
 use super::outdated_outputs;
 use crate::convergence::unplanned::Unplanned;
+use crate::convergence::unshown;
 use crate::convergence::{Compared, compare_refresh, mark_unremoved, observations, unite_subsets};
 use crate::exchange::Exchange;
 use crate::resource::RestResource;
@@ -170,6 +171,8 @@ fn save(written: Written<'_>, observed: Observed, has_errors: bool) -> Value {
         moves.apply(&mut learned);
         state = refreshed;
     }
-    written.resource.private.get().memory = learned.into();
+    let mut record = written.resource.private.get();
+    unshown::note(written.decision, &record.unconfirmed, &state, &mut learned);
+    record.memory = learned.into();
     state
 }

@@ -19,7 +19,7 @@ mod planned_secrets;
 mod required_members;
 mod uncarried;
 
-pub(crate) use imported_secrets::check_imported_secrets;
+pub(crate) use imported_secrets::{check_imported_secrets, note_read};
 pub(crate) use lost_secrets::{
     History, check_object, check_rewritten, dropped_secrets, note_created, note_unset, require_none,
 };
@@ -37,7 +37,7 @@ use crate::failure::{Failure, RISKY_WRITE};
 use crate::resource::plan::write_only_versions;
 use crate::resource::update::{decide, unconfirmed};
 use crate::resource::{RestResource, switches};
-use crate::value::{member, put};
+use crate::value::{member, places, put};
 use crate::wire::request::{Content, Decision};
 use tfsdk::Value;
 use tfsdk::resource::{ModifyPlanRequest, ModifyPlanResponse};
@@ -58,11 +58,12 @@ pub(crate) fn check_planned_update(
     // A plan cannot see which arguments are under `ignore_changes`.
     let nothing_ignored = Default::default();
     let mut decision = decide::decide(resource, planned, nothing_ignored);
+    if response.plan == *request.prior {
+        let removals = unconfirmed::pending_removals(resource, &decision);
+        force_update(declaration, &removals, &mut response.plan);
+    }
     // A value that a failed update may have changed is reported even by a plan without changes.
     unconfirmed::warn_of_unconfirmed_values(resource, &decision, diagnostics);
-    if response.plan == *request.prior && unconfirmed::has_pending_removal(resource, &decision) {
-        force_update(declaration, &mut response.plan);
-    }
     if response.plan == *request.prior {
         return;
     }
@@ -74,9 +75,19 @@ pub(crate) fn check_planned_update(
     }
 }
 
-/// Terraform sends no update without a diff. This makes one of the values that any update may change, such as `updated_at`.
-/// An unknown id would do too, but would replace the resources that refer to it.
-fn force_update(declaration: &Resource, plan: &mut Value) {
+/// Terraform sends no update without a diff, and only a computed value can be unknown. So this makes one of the `removals`
+/// that are computed, and of the values that any update may change, such as `updated_at`. An unknown id would do too, but
+/// would replace the resources that refer to it.
+fn force_update(declaration: &Resource, removals: &[String], plan: &mut Value) {
+    if removals.is_empty() {
+        return;
+    }
+    for address in removals {
+        let chain = places::chain(declaration.attributes, address);
+        if chain.last().is_some_and(|last| last.may_be_computed()) {
+            places::replace(plan, address, |_| Value::unknown());
+        }
+    }
     for attribute in declaration.attributes {
         if attribute.presence == Presence::Computed && attribute.plan == Plan::ChangesOnUpdate {
             put(plan, attribute.name, Value::unknown());

@@ -78,6 +78,14 @@ impl Decision {
         places::replace(self.prior_mut(), address, |_| Value::unknown());
     }
 
+    /// Removes the value at `address` wherever the plan has it as unknown.
+    pub(crate) fn take_unknown_for_removal(&mut self, address: &str) {
+        places::replace(self.plan_mut(), address, |planned| match planned {
+            Value::Unknown(_) => Value::Null,
+            known => known.clone(),
+        });
+    }
+
     /// Clears the removed parts of the attribute at `address` by sending `how`.
     pub(crate) fn clear(&mut self, address: &str, how: Value) {
         put(self.plan_mut(), address, how);

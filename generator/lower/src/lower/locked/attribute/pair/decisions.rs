@@ -44,8 +44,9 @@ pub fn combine(pair: Pair<'_>, place: &Place<'_>) -> Attribute {
     if !mapped.presence {
         presence::keep(pair, place, &mut merged);
     }
-    // No update can change a `QueryScope`, because the update's query locates the object by it.
-    if !mapped.replacement && !locked.replaces && !pair.inferred.is(Fact::QueryScope) {
+    // No update can change a value by which it locates the object.
+    let locates_object = pair.inferred.is(Fact::QueryScope) || pair.inferred.is(Fact::UpsertKey);
+    if !mapped.replacement && !locked.replaces && !locates_object {
         leave_replacement_to_parent(pair, &mut merged);
         keep_update_in_place(locked, place, &mut merged);
     }

@@ -42,8 +42,7 @@ pub fn settle(subject: Subject<'_>, crud: &Crud<'_>, resource: &mut Resource) {
         {
             key.replaces = true;
             let because = "with another value, the update would write a second object";
-            key.reasons
-                .push(infer::reason("replace.upsert_key", because));
+            key.reasons.push(Fact::UpsertKey.because(because));
         }
     }
 }

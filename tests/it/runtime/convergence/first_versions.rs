@@ -1,0 +1,51 @@
+//! A new release of the provider gives a create-only secret a version.
+
+use super::WIDGET;
+use super::api::{Api, api, document, text_of};
+use super::writes::{hiding, password};
+use serde_json::{Value as Json, json};
+use tfsdk_testing::Action;
+
+/// An object that was created with the password `first` under the line `earlier`.
+async fn upgraded(earlier: Json) -> Api {
+    let mapping = |mut line: Json| {
+        line["replace"] = json!(true);
+        json!({"resources": {"widget": {"attributes": {"password": line}}}}).to_string()
+    };
+    let document = document("patch", json!({"password": password()}));
+    let mut api = api(&document, &mapping(earlier), hiding).await;
+    api.converges(&json!({"name": "a", "password": "first"}))
+        .await;
+    let versioned = mapping(json!({"write_only": true, "version": "password_version"}));
+    api.next_run(&document, &versioned, &[WIDGET.to_owned()])
+        .await;
+    api
+}
+
+#[tokio::test]
+async fn a_value_that_differs_from_the_stored_one_replaces_the_object() {
+    for version in [Json::Null, json!(1)] {
+        let mut api = upgraded(json!({})).await;
+        let config = json!({"name": "a", "password": "second", "password_version": version});
+        api.converges(&config).await;
+        assert_eq!(api.ids(), ["w2"], "{version}");
+        assert_eq!(api.store().widgets["w2"]["password"], "second");
+    }
+}
+
+#[tokio::test]
+async fn the_stored_value_keeps_the_object_without_a_warning() {
+    for version in [Json::Null, json!(1)] {
+        let mut api = upgraded(json!({})).await;
+        let mut config = json!({"name": "a", "password": "first", "password_version": version});
+        assert_eq!(text_of(&api.plan(&config).await.warnings), "");
+        api.converges(&config).await;
+        assert_eq!(api.ids(), ["w1"], "{version}");
+        let private = &api.core.state(WIDGET).unwrap().private;
+        assert!(!String::from_utf8_lossy(private).contains("first"));
+
+        config["password"] = json!("second");
+        config["password_version"] = json!(version.as_u64().map(|version| version + 1));
+        api.plan(&config).await.expect(Action::Replace);
+    }
+}
