@@ -34,21 +34,32 @@ const EMPTY: &[(&str, &str)] = &[
     ),
 ];
 
-/// The source of each file of the declaration.
+/// The source of each file of the declaration, except that of its macro.
 fn sources() -> Vec<String> {
     let folder = root().join("sdk/tfsdk-rest/src/declaration");
     let entries = std::fs::read_dir(folder).expect("the declaration's source");
     entries
-        .map(|entry| std::fs::read_to_string(entry.expect("readable").path()).expect("readable"))
+        .map(|entry| entry.expect("readable").path())
+        .filter(|path| !path.ends_with("builder.rs"))
+        .map(|path| std::fs::read_to_string(path).expect("readable"))
         .collect()
 }
 
-/// The number of functions, builder methods and constants. A method that only reads a declaration is no word of it.
+/// The number of hand-written functions, methods and constants. A method that only reads a declaration is no word of it.
 fn builders(source: &str) -> usize {
     let items = source
         .lines()
         .filter_map(|line| line.trim_start().strip_prefix("pub const "));
     items.filter(|item| !item.contains("(&self")).count()
+}
+
+/// The number of constructors and setters that `builder!` declares.
+fn table_entries(source: &str) -> usize {
+    let is_setter = |line: &str| line.starts_with("        pub") && line.contains(" => ");
+    source
+        .lines()
+        .filter(|line| *line == "builder! {" || is_setter(line))
+        .count()
 }
 
 /// The number of variants of public enums.
@@ -84,7 +95,7 @@ const LEVELS: &[(usize, usize)] = &[
     (13, 553),
     (14, 560),
     (15, 567),
-    (16, 573),
+    (16, 588),
 ];
 
 #[test]
@@ -96,7 +107,7 @@ fn a_new_word_raises_the_api_level() {
     let sources = sources();
     let words = sources
         .iter()
-        .map(|source| builders(source) + variants(source));
+        .map(|source| builders(source) + table_entries(source) + variants(source));
     let present = (level.expect("an API level"), words.sum());
     assert!(LEVELS.is_sorted_by(|earlier, later| earlier.0 < later.0));
     assert_eq!(

@@ -245,6 +245,22 @@ fn texts_below(folder: &Path) -> String {
     text
 }
 
+/// The function or constant that a line declares, or the setter in a row of `builder!`.
+fn declared_word(line: &str) -> Option<&str> {
+    let line = line.trim_start();
+    // What asks an attribute for something is no word of a declaration.
+    if !line.starts_with("pub") || line.contains("(&self") {
+        return None;
+    }
+    let rest = match line.strip_prefix("pub const ") {
+        Some(item) => item.trim_start_matches("fn "),
+        None => line.split_once(" => ")?.1,
+    };
+    rest.split(['(', ':'])
+        .next()
+        .filter(|word| !word.starts_with('$'))
+}
+
 /// The vocabulary has no word that the generator cannot say.
 #[test]
 fn every_word_of_the_vocabulary_is_used() {
@@ -254,20 +270,11 @@ fn every_word_of_the_vocabulary_is_used() {
         .map(|(_, text)| text)
         .collect();
     let vocabulary = texts_below(&project().join("sdk/tfsdk-rest/src/declaration"));
-    let mut unused = Vec::new();
-    // What asks an attribute for something is no word of a declaration.
-    for line in vocabulary.lines().filter(|line| !line.contains("(&self")) {
-        let word = line.trim_start().strip_prefix("pub const ");
-        let Some(word) = word.map(|rest| rest.trim_start_matches("fn ")) else {
-            continue;
-        };
-        let end = word
-            .find(|letter: char| !letter.is_alphanumeric() && letter != '_')
-            .unwrap_or(word.len());
-        if !rust.contains(&word[..end]) {
-            unused.push(&word[..end]);
-        }
-    }
+    let unused: Vec<_> = vocabulary
+        .lines()
+        .filter_map(declared_word)
+        .filter(|word| !rust.contains(word))
+        .collect();
     assert_eq!(unused, [""; 0], "the kitchen sink never says these");
 }
 

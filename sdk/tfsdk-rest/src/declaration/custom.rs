@@ -14,42 +14,21 @@ pub type OwnDataSource = fn() -> Box<dyn DataSourceType<Client>>;
 /// Constructs a hand-written function.
 pub type OwnFunction = fn() -> Box<dyn Function>;
 
-/// The provider's hand-written resources, data sources and functions.
-#[derive(Clone, Copy, Debug)]
-pub struct Custom {
-    /// Managed resources.
-    pub resources: &'static [OwnResource],
-    /// Data sources.
-    pub data_sources: &'static [OwnDataSource],
-    /// Functions.
-    pub functions: &'static [OwnFunction],
+builder! {
+    /// The provider's hand-written resources, data sources and functions.
+    #[derive(Clone, Copy, Debug)]
+    pub struct Custom {}
+    defaults {
+        /// Managed resources.
+        pub resources: &'static [OwnResource] = &[] => resources(_),
+        /// Data sources.
+        pub data_sources: &'static [OwnDataSource] = &[] => data_sources(_),
+        /// Functions.
+        pub functions: &'static [OwnFunction] = &[] => functions(_),
+    }
 }
 
 /// An empty [`Custom`].
 pub const fn custom() -> Custom {
-    Custom {
-        resources: &[],
-        data_sources: &[],
-        functions: &[],
-    }
-}
-
-impl Custom {
-    /// Managed resources.
-    pub const fn resources(mut self, all: &'static [OwnResource]) -> Self {
-        self.resources = all;
-        self
-    }
-
-    /// Data sources.
-    pub const fn data_sources(mut self, all: &'static [OwnDataSource]) -> Self {
-        self.data_sources = all;
-        self
-    }
-
-    /// Functions.
-    pub const fn functions(mut self, all: &'static [OwnFunction]) -> Self {
-        self.functions = all;
-        self
-    }
+    Custom::new()
 }

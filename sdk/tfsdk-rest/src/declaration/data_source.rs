@@ -11,37 +11,41 @@ pub enum Lookup {
     Many(&'static str),
 }
 
-/// A data source.
-///
-/// It can share its resource's attributes: the runtime makes all but the arguments computed and
-/// omits those that the API never returns.
-#[derive(Clone, Copy, Debug)]
-pub struct DataSource {
-    /// The full type name, with the provider's prefix.
-    pub type_name: &'static str,
-    /// One object or many.
-    pub lookup: Lookup,
-    /// The attributes of the object, or of each element.
-    pub attributes: &'static [Attribute],
-    /// The arguments: required path parameters and optional query parameters. For a single object,
-    /// an argument replaces the attribute of the same name.
-    pub arguments: &'static [Attribute],
-    /// The API operation.
-    pub read: Operation,
-    /// Pairs of path parameter and attribute, where their names differ.
-    pub path_parameters: &'static [(&'static str, &'static str)],
-    /// The jq expressions and error checks, by their places.
-    pub expressions: super::Expressions,
-    /// Pairs of argument and the provider argument that supplies its default.
-    pub from_provider: &'static [(&'static str, &'static str)],
-    /// The search used when the object's identifier is not configured.
-    pub search: Option<&'static Search>,
-    /// How to recognize a soft-deleted object, which a single lookup treats as not found.
-    pub soft_delete: Option<&'static super::SoftDelete>,
-    /// The hooks, shared with the resource for the same objects.
-    pub hooks: Option<&'static Hooks>,
-    /// Markdown for documentation.
-    pub doc: &'static str,
+builder! {
+    /// A data source.
+    ///
+    /// It can share its resource's attributes: the runtime makes all but the arguments computed and
+    /// omits those that the API never returns.
+    #[derive(Clone, Copy, Debug)]
+    pub struct DataSource {
+        /// The full type name, with the provider's prefix.
+        pub type_name: &'static str,
+        /// The attributes of the object, or of each element.
+        pub attributes: &'static [Attribute],
+        /// The arguments: required path parameters and optional query parameters. For a single object,
+        /// an argument replaces the attribute of the same name.
+        pub arguments: &'static [Attribute],
+        /// The API operation.
+        pub read: Operation,
+    }
+    defaults {
+        /// One object or many.
+        pub lookup: Lookup = Lookup::One,
+        /// Pairs of path parameter and attribute, where their names differ.
+        pub path_parameters: &'static [(&'static str, &'static str)] = &[] => path_parameters(_),
+        /// The jq expressions and error checks, by their places.
+        pub expressions: super::Expressions = &[],
+        /// Pairs of argument and the provider argument that supplies its default.
+        pub from_provider: &'static [(&'static str, &'static str)] = &[] => from_provider(_),
+        /// The search used when the object's identifier is not configured.
+        pub search: Option<&'static Search> = None => found_by(Some(&'static Search)),
+        /// How to recognize a soft-deleted object, which a single lookup treats as not found.
+        pub soft_delete: Option<&'static super::SoftDelete> = None => soft_delete(Some(&'static super::SoftDelete)),
+        /// The hooks, shared with the resource for the same objects.
+        pub hooks: Option<&'static Hooks> = None => hooks(Some(&'static Hooks)),
+        /// Markdown for documentation.
+        pub doc: &'static str = "" => doc(_),
+    }
 }
 
 impl DataSource {
@@ -52,20 +56,7 @@ impl DataSource {
         arguments: &'static [Attribute],
         read: Operation,
     ) -> Self {
-        Self {
-            type_name,
-            lookup: Lookup::One,
-            attributes,
-            arguments,
-            read,
-            path_parameters: &[],
-            expressions: &[],
-            from_provider: &[],
-            search: None,
-            soft_delete: None,
-            hooks: None,
-            doc: "",
-        }
+        DataSource::new(type_name, attributes, arguments, read)
     }
 
     /// A data source that yields all objects of a collection in the attribute `name`. If
@@ -83,40 +74,10 @@ impl DataSource {
         }
     }
 
-    /// Maps path parameters to attributes with different names.
-    pub const fn path_parameters(
-        mut self,
-        parameters: &'static [(&'static str, &'static str)],
-    ) -> Self {
-        self.path_parameters = parameters;
-        self
-    }
-
     /// Declares the jq expressions and error checks. Needs the Cargo feature `jq`.
     #[cfg(feature = "jq")]
     pub const fn expressions(mut self, expressions: super::Expressions) -> Self {
         self.expressions = expressions;
-        self
-    }
-
-    /// Maps arguments to the provider arguments that supply their defaults.
-    pub const fn from_provider(
-        mut self,
-        arguments: &'static [(&'static str, &'static str)],
-    ) -> Self {
-        self.from_provider = arguments;
-        self
-    }
-
-    /// Searches for the object when its identifier is not configured.
-    pub const fn found_by(mut self, search: &'static Search) -> Self {
-        self.search = Some(search);
-        self
-    }
-
-    /// How to recognize a soft-deleted object, which a single lookup treats as not found.
-    pub const fn soft_delete(mut self, sign: &'static super::SoftDelete) -> Self {
-        self.soft_delete = Some(sign);
         self
     }
 
@@ -126,17 +87,5 @@ impl DataSource {
             [only] if only.whole => Some(only),
             _ => None,
         }
-    }
-
-    /// The hooks.
-    pub const fn hooks(mut self, hooks: &'static Hooks) -> Self {
-        self.hooks = Some(hooks);
-        self
-    }
-
-    /// Markdown for documentation.
-    pub const fn doc(mut self, doc: &'static str) -> Self {
-        self.doc = doc;
-        self
     }
 }

@@ -34,104 +34,88 @@ pub enum OidcFlow {
     TokenExchange,
 }
 
-/// A token that the provider obtains at run time.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Grant {
-    /// How the token is obtained.
-    pub flow: Flow,
-    /// The client ID, username, refresh token, command or path, depending on the flow.
-    pub first: Source,
-    /// The client's secret or the user's password.
-    pub second: Option<Source>,
-    /// The optional client ID and secret that accompany a username or refresh token.
-    pub client: Option<(Source, Source)>,
-    /// The argument for the token URL.
-    pub address: Option<Source>,
-    /// The default token URL, or a path on the host of `endpoint`. For a login, a path relative to
-    /// `endpoint`.
-    pub default_address: &'static str,
-    /// The scopes to request.
-    pub scopes: &'static [&'static str],
-    /// Additional fields of the token request.
-    pub fields: &'static [(&'static str, &'static str)],
-    /// Whether the client ID and secret are sent in the body instead of a header.
-    pub client_in_body: bool,
-    /// The names of the username and password fields in a login request.
-    pub names: (&'static str, &'static str),
-    /// Whether a login request is form-encoded instead of JSON.
-    pub form: bool,
-    /// JSON pointer to the token in the response, or `header:NAME`.
-    pub token: &'static str,
-    /// Where the token is sent.
-    pub placement: Placement,
-    /// The argument for the URL of OpenID Connect discovery, and its default.
-    pub discovery: Option<(Source, &'static str)>,
-    /// The argument for the key ID, if the client's secret is a private key.
-    pub key_id: Option<Source>,
-    /// The arguments for an identity token and for its file, and how the token is sent.
-    pub oidc: Option<([Source; 2], OidcFlow)>,
-    /// The requests and outputs of a login.
-    pub login: Option<Login>,
-    /// The JSON template of the body of a login that has no requests of its own.
-    pub login_body: Option<&'static str>,
-    /// Whether such a login sends the username and the password by HTTP basic authentication.
-    pub is_basic_login: bool,
-}
-
-const fn new(flow: Flow, first: Source, second: Option<Source>) -> Grant {
-    Grant {
-        flow,
-        first,
-        second,
-        client: None,
-        address: None,
-        default_address: "",
-        scopes: &[],
-        fields: &[],
-        client_in_body: false,
-        names: ("username", "password"),
-        form: false,
-        token: "/access_token",
-        placement: Placement::Prefixed("Authorization", "Bearer "),
-        discovery: None,
-        key_id: None,
-        oidc: None,
-        login: None,
-        login_body: None,
-        is_basic_login: false,
+builder! {
+    /// A token that the provider obtains at run time.
+    #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+    pub struct Grant {
+        /// How the token is obtained.
+        pub flow: Flow,
+        /// The client ID, username, refresh token, command or path, depending on the flow.
+        pub first: Source,
+        /// The client's secret or the user's password.
+        pub second: Option<Source>,
+    }
+    defaults {
+        /// The optional client ID and secret that accompany a username or refresh token.
+        pub client: Option<(Source, Source)> = None,
+        /// The argument for the token URL.
+        pub address: Option<Source> = None,
+        /// The default token URL, or a path on the host of `endpoint`. For a login, a path relative to
+        /// `endpoint`.
+        pub default_address: &'static str = "",
+        /// The scopes to request.
+        pub scopes: &'static [&'static str] = &[] => scopes(_),
+        /// Additional fields of the token request.
+        pub fields: &'static [(&'static str, &'static str)] = &[] => fields(_),
+        /// Whether the client ID and secret are sent in the body instead of a header.
+        pub client_in_body: bool = false => client_in_body(),
+        /// The names of the username and password fields in a login request.
+        pub names: (&'static str, &'static str) = ("username", "password"),
+        /// Whether a login request is form-encoded instead of JSON.
+        pub form: bool = false => as_form(),
+        /// JSON pointer to the token in the response, or `header:NAME`.
+        pub token: &'static str = "/access_token" => token(_),
+        /// Where the token is sent.
+        pub placement: Placement = Placement::Prefixed("Authorization", "Bearer ") => placed(_),
+        /// The argument for the URL of OpenID Connect discovery, and its default.
+        pub discovery: Option<(Source, &'static str)> = None,
+        /// The argument for the key ID, if the client's secret is a private key, which signs a client assertion (RFC
+        /// 7523).
+        pub key_id: Option<Source> = None => private_key_jwt(Some(Source)),
+        /// The arguments for an identity token and for its file, and how the token is sent.
+        pub oidc: Option<([Source; 2], OidcFlow)> = None,
+        /// The requests and outputs of a login.
+        pub login: Option<Login> = None => steps(Some(Login)),
+        /// The JSON template of the body of a login that has no requests of its own. In its strings, `{NAME}` stands
+        /// for `username`, `password`, a server variable or one of the provider's
+        /// [`arguments`](super::Provider::arguments).
+        pub login_body: Option<&'static str> = None => login_body(Some(&'static str)),
+        /// Whether such a login sends the username and the password by HTTP basic authentication. The body has them
+        /// too, unless their [`names`](Self::names) are empty.
+        pub is_basic_login: bool = false => basic_login(),
     }
 }
 
 /// The OAuth 2 `client_credentials` grant.
 pub const fn client_credentials(id: Source, secret: Source) -> Grant {
-    new(Flow::ClientCredentials, id, Some(secret))
+    Grant::new(Flow::ClientCredentials, id, Some(secret))
 }
 
 /// The OAuth 2 `password` grant.
 pub const fn user_password(user: Source, password: Source) -> Grant {
-    new(Flow::Password, user, Some(password))
+    Grant::new(Flow::Password, user, Some(password))
 }
 
 /// The OAuth 2 `refresh_token` grant.
 pub const fn refresh_token(token: Source) -> Grant {
-    new(Flow::RefreshToken, token, None)
+    Grant::new(Flow::RefreshToken, token, None)
 }
 
 /// Logs in with a username and password by `POST path`, relative to `endpoint`.
 pub const fn login(user: Source, password: Source, path: &'static str) -> Grant {
-    let mut grant = new(Flow::Login, user, Some(password));
+    let mut grant = Grant::new(Flow::Login, user, Some(password));
     grant.default_address = path;
     grant
 }
 
 /// Reads the token from the output of a command, which runs without a shell.
 pub const fn token_command(command: Source) -> Grant {
-    new(Flow::Command, command, None)
+    Grant::new(Flow::Command, command, None)
 }
 
 /// Reads the token from a file.
 pub const fn token_file(path: Source) -> Grant {
-    new(Flow::File, path, None)
+    Grant::new(Flow::File, path, None)
 }
 
 /// A token that the provider obtains at run time.
@@ -153,45 +137,9 @@ impl Grant {
         self
     }
 
-    /// The scopes to request.
-    pub const fn scopes(mut self, scopes: &'static [&'static str]) -> Self {
-        self.scopes = scopes;
-        self
-    }
-
-    /// Additional fields of the token request.
-    pub const fn fields(mut self, fields: &'static [(&'static str, &'static str)]) -> Self {
-        self.fields = fields;
-        self
-    }
-
-    /// Sends the client ID and secret in the request body.
-    pub const fn client_in_body(mut self) -> Self {
-        self.client_in_body = true;
-        self
-    }
-
     /// The names of the username and password fields in the login request.
     pub const fn names(mut self, user: &'static str, password: &'static str) -> Self {
         self.names = (user, password);
-        self
-    }
-
-    /// Sends the login request form-encoded.
-    pub const fn as_form(mut self) -> Self {
-        self.form = true;
-        self
-    }
-
-    /// Sets the token's location in the response: a JSON pointer or `header:NAME`.
-    pub const fn token(mut self, pointer: &'static str) -> Self {
-        self.token = pointer;
-        self
-    }
-
-    /// Sets where the token is sent. The default is `Authorization: Bearer …`.
-    pub const fn placed(mut self, placement: Placement) -> Self {
-        self.placement = placement;
         self
     }
 
@@ -202,35 +150,9 @@ impl Grant {
         self
     }
 
-    /// Makes the client's secret a private key, which signs a client assertion (RFC 7523).
-    pub const fn private_key_jwt(mut self, key_id: Source) -> Self {
-        self.key_id = Some(key_id);
-        self
-    }
-
     /// Lets the client authenticate with an identity token, from the argument `token` or from the one for its `file`.
     pub const fn oidc(mut self, token: Source, file: Source, flow: OidcFlow) -> Self {
         self.oidc = Some(([token, file], flow));
-        self
-    }
-
-    /// Gives a login its own requests and outputs.
-    pub const fn steps(mut self, login: Login) -> Self {
-        self.login = Some(login);
-        self
-    }
-
-    /// Gives a login a JSON template as its body. In its strings, `{NAME}` stands for `username`, `password`, a server
-    /// variable or one of the provider's [`arguments`](super::Provider::arguments).
-    pub const fn login_body(mut self, template: &'static str) -> Self {
-        self.login_body = Some(template);
-        self
-    }
-
-    /// Makes a login send the username and the password by HTTP basic authentication. The body has them too, unless
-    /// their [`names`](Self::names) are empty.
-    pub const fn basic_login(mut self) -> Self {
-        self.is_basic_login = true;
         self
     }
 }

@@ -24,77 +24,49 @@ pub enum Predecessor {
     Framework,
 }
 
-/// The blocks, derived attributes and attribute hooks of one resource.
-///
-/// Attributes are addressed by their names with dots, without indexes: `spec.port.name`. Bindings and hooks keep
-/// seeing the declared attributes, in which a block is an object or a collection of objects.
-///
-/// # Examples
-///
-/// ```
-/// use tfsdk_rest::declaration::*;
-///
-/// static LAYOUT: Layout = Layout::of("kiosk_menu")
-///     .blocks(&[("metadata", Nesting::List)])
-///     .derived(&[("id", "{stand}/{metadata.name}")])
-///     .takes_over(Predecessor::SdkV2);
-/// ```
-#[derive(Clone, Copy, Debug)]
-pub struct Layout {
-    pub(crate) type_name: &'static str,
-    pub(crate) blocks: &'static [(&'static str, Nesting)],
-    pub(crate) derived: &'static [(&'static str, &'static str)],
-    pub(crate) predecessor: Option<Predecessor>,
-    pub(crate) validators: &'static [(&'static str, Validate)],
-    pub(crate) plan_modifiers: &'static [(&'static str, PlanAttribute)],
+builder! {
+    /// The blocks, derived attributes and attribute hooks of one resource.
+    ///
+    /// Attributes are addressed by their names with dots, without indexes: `spec.port.name`. Bindings and hooks keep
+    /// seeing the declared attributes, in which a block is an object or a collection of objects.
+    ///
+    /// # Examples
+    ///
+    /// ```
+    /// use tfsdk_rest::declaration::*;
+    ///
+    /// static LAYOUT: Layout = Layout::of("kiosk_menu")
+    ///     .blocks(&[("metadata", Nesting::List)])
+    ///     .derived(&[("id", "{stand}/{metadata.name}")])
+    ///     .takes_over(Predecessor::SdkV2);
+    /// ```
+    #[derive(Clone, Copy, Debug)]
+    pub struct Layout {
+        pub(crate) type_name: &'static str,
+    }
+    defaults {
+        /// Turns nested attributes, or `timeouts`, into blocks.
+        ///
+        /// Terraform has no computed blocks. As in terraform-plugin-sdk, a computed one becomes a list or set
+        /// attribute, for which Terraform accepts block syntax if the resource has no nested attributes.
+        pub(crate) blocks: &'static [(&'static str, Nesting)] = &[] => blocks(_),
+        /// Adds computed string attributes, each with a template such as `{stand}/{id}`.
+        ///
+        /// If a state has such a value but lacks an attribute of the template, the value supplies it.
+        pub(crate) derived: &'static [(&'static str, &'static str)] = &[] => derived(_),
+        /// Accepts the states of another provider. Removing this later lowers the identity's version, which Terraform
+        /// rejects.
+        pub(crate) predecessor: Option<Predecessor> = None => takes_over(Some(Predecessor)),
+        /// Sets the hand-written validators, by attribute.
+        pub(crate) validators: &'static [(&'static str, Validate)] = &[] => validators(_),
+        /// Sets the hand-written plan modifiers, by attribute.
+        pub(crate) plan_modifiers: &'static [(&'static str, PlanAttribute)] = &[] => plan_modifiers(_),
+    }
 }
 
 impl Layout {
     /// An empty layout for the resource with this type name.
     pub const fn of(type_name: &'static str) -> Self {
-        Self {
-            type_name,
-            blocks: &[],
-            derived: &[],
-            predecessor: None,
-            validators: &[],
-            plan_modifiers: &[],
-        }
-    }
-
-    /// Turns nested attributes, or `timeouts`, into blocks.
-    ///
-    /// Terraform has no computed blocks. As in terraform-plugin-sdk, a computed one becomes a list or set
-    /// attribute, for which Terraform accepts block syntax if the resource has no nested attributes.
-    pub const fn blocks(mut self, blocks: &'static [(&'static str, Nesting)]) -> Self {
-        self.blocks = blocks;
-        self
-    }
-
-    /// Adds computed string attributes, each with a template such as `{stand}/{id}`.
-    ///
-    /// If a state has such a value but lacks an attribute of the template, the value supplies it.
-    pub const fn derived(mut self, templates: &'static [(&'static str, &'static str)]) -> Self {
-        self.derived = templates;
-        self
-    }
-
-    /// Accepts the states of another provider. Removing this later lowers the identity's version, which Terraform
-    /// rejects.
-    pub const fn takes_over(mut self, predecessor: Predecessor) -> Self {
-        self.predecessor = Some(predecessor);
-        self
-    }
-
-    /// Sets the hand-written validators, by attribute.
-    pub const fn validators(mut self, hooks: &'static [(&'static str, Validate)]) -> Self {
-        self.validators = hooks;
-        self
-    }
-
-    /// Sets the hand-written plan modifiers, by attribute.
-    pub const fn plan_modifiers(mut self, hooks: &'static [(&'static str, PlanAttribute)]) -> Self {
-        self.plan_modifiers = hooks;
-        self
+        Layout::new(type_name)
     }
 }

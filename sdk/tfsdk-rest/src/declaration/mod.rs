@@ -7,6 +7,7 @@
 //!
 //! | Question | Modules |
 //! | --- | --- |
+//! | How does a struct get its constructor and setters? | `builder` |
 //! | What does the provider offer? | `provider`; `custom` for hand-written types |
 //! | How does it reach the API? | `server`, `connection`; `parameter` for defaults of path parameters |
 //! | How does it authenticate? | `authentication`; `grant` for tokens obtained at run time; `login` for the requests of a session |
@@ -23,17 +24,8 @@
 //! | When is an object ready, or gone? | `wait`, `gone` |
 //! | Where can hand-written functions run? | `hooks`; `hook_argument` for their provider arguments |
 
-// The modules are private, so their map is not part of the documentation.
-//
-// | Question | Modules |
-// | --- | --- |
-// | What does a provider offer? | `provider`, `resource`, `data_source`, `search`, `action`, `ephemeral`, `custom` |
-// | How does it reach the API? | `server`, `connection`, `authentication`, `grant`, `login`, `parameter` |
-// | What is an attribute? | `attribute`, `kind`, `flags`, `literal`, `validator`, `form`, `compared`, `canonical`, `change`; `wire` for its property |
-// | How does Terraform see a resource and its old states? | `layout`, `migration` |
-// | What is a request? | `operation`, `argument`, `content`, `paging`; `gone` for the responses that mean a missing object |
-// | Which requests make up a lifecycle? | `binding`, `identity`, `update`, `precondition`, `then`, `switch`, `wait`, `element`, `cascade` |
-// | Where does hand-written code run? | `hooks`, `hook_argument` |
+#[macro_use]
+mod builder;
 
 mod action;
 mod argument;

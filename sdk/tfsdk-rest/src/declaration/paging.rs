@@ -40,51 +40,45 @@ pub enum Pages {
     Whole,
 }
 
-/// The pagination of a list operation.
-///
-/// # Examples
-///
-/// ```
-/// use tfsdk_rest::declaration::*;
-///
-/// static LIST: Operation = get("/fridges")
-///     .unwraps("/fridges")
-///     .pages(&cursor("after", "/next_cursor").size("limit", 100));
-/// ```
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Paging {
-    /// How to request the next page.
-    pub pages: Pages,
-    /// The page size parameter and its value.
-    pub size: Option<(&'static str, u64)>,
-    /// JSON pointer to a flag that is true while more pages remain; empty for none.
-    pub more: &'static str,
-    /// JSON pointer to the number of elements on all pages; empty for none.
-    pub total: &'static str,
-    /// The maximum number of elements to read; 0 for no limit.
-    pub most: u64,
-}
-
-const fn new(pages: Pages) -> Paging {
-    Paging {
-        pages,
-        size: None,
-        more: "",
-        total: "",
-        most: 0,
+builder! {
+    /// The pagination of a list operation.
+    ///
+    /// # Examples
+    ///
+    /// ```
+    /// use tfsdk_rest::declaration::*;
+    ///
+    /// static LIST: Operation = get("/fridges")
+    ///     .unwraps("/fridges")
+    ///     .pages(&cursor("after", "/next_cursor").size("limit", 100));
+    /// ```
+    #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+    pub struct Paging {
+        /// How to request the next page.
+        pub pages: Pages,
+    }
+    defaults {
+        /// The page size parameter and its value.
+        pub size: Option<(&'static str, u64)> = None,
+        /// JSON pointer to a flag that is true while more pages remain; empty for none.
+        pub more: &'static str = "" => more(_),
+        /// JSON pointer to the number of elements on all pages; empty for none.
+        pub total: &'static str = "" => total(_),
+        /// The maximum number of elements to read; 0 for no limit.
+        pub most: u64 = 0 => at_most(_),
     }
 }
 
 /// Cursor pagination. `next` is a JSON pointer to the cursor or a header such as `header:X-Next`,
 /// and `parameter` sends it back.
 pub const fn cursor(parameter: &'static str, next: &'static str) -> Paging {
-    new(Pages::Cursor { parameter, next })
+    Paging::new(Pages::Cursor { parameter, next })
 }
 
 /// Keyset pagination. `parameter` takes the value at the JSON pointer `property` of the last
 /// element.
 pub const fn after_last(parameter: &'static str, property: &'static str) -> Paging {
-    new(Pages::Last {
+    Paging::new(Pages::Last {
         parameter,
         property,
     })
@@ -92,7 +86,7 @@ pub const fn after_last(parameter: &'static str, property: &'static str) -> Pagi
 
 /// Page number pagination, starting at `first`.
 pub const fn page_number(parameter: &'static str, first: u64) -> Paging {
-    new(Pages::Number { parameter, first })
+    Paging::new(Pages::Number { parameter, first })
 }
 
 /// Offset pagination, starting at 0.
@@ -102,46 +96,28 @@ pub const fn offset(parameter: &'static str) -> Paging {
 
 /// Offset pagination, starting at `first`.
 pub const fn offset_from(parameter: &'static str, first: u64) -> Paging {
-    new(Pages::Offset { parameter, first })
+    Paging::new(Pages::Offset { parameter, first })
 }
 
 /// Follows the `Link` header to the next page.
 pub const fn link_header() -> Paging {
-    new(Pages::Link)
+    Paging::new(Pages::Link)
 }
 
 /// Follows the URL at `pointer` in the response to the next page.
 pub const fn next_url(pointer: &'static str) -> Paging {
-    new(Pages::Url(pointer))
+    Paging::new(Pages::Url(pointer))
 }
 
 /// No pagination: one response has all elements.
 pub const fn one_page() -> Paging {
-    new(Pages::Whole)
+    Paging::new(Pages::Whole)
 }
 
 impl Paging {
     /// Requests `length` elements per page with this query parameter.
     pub const fn size(mut self, parameter: &'static str, length: u64) -> Self {
         self.size = Some((parameter, length));
-        self
-    }
-
-    /// Continues while the response is true at `pointer`.
-    pub const fn more(mut self, pointer: &'static str) -> Self {
-        self.more = pointer;
-        self
-    }
-
-    /// Reads the total number of elements at `pointer`.
-    pub const fn total(mut self, pointer: &'static str) -> Self {
-        self.total = pointer;
-        self
-    }
-
-    /// No more than `most` elements are read.
-    pub const fn at_most(mut self, most: u64) -> Self {
-        self.most = most;
         self
     }
 }

@@ -1,49 +1,27 @@
 //! The variables in server URLs, and the servers other than the provider's `endpoint`.
 
-/// A server URL variable, such as `{region}`, that is set in the provider block.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Variable {
-    /// The provider's attribute, which is also the name in braces.
-    pub attribute: &'static str,
-    /// The environment variable used if the attribute is not set.
-    pub environment: &'static str,
-    /// The default value; `None` if the variable is required.
-    pub default: Option<&'static str>,
-    /// The allowed values; empty for any.
-    pub values: &'static [&'static str],
-    /// Markdown for documentation.
-    pub doc: &'static str,
+builder! {
+    /// A server URL variable, such as `{region}`, that is set in the provider block.
+    #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+    pub struct Variable {
+        /// The provider's attribute, which is also the name in braces.
+        pub attribute: &'static str,
+        /// The environment variable used if the attribute is not set.
+        pub environment: &'static str,
+    }
+    defaults {
+        /// The default value; `None` if the variable is required.
+        pub default: Option<&'static str> = None => otherwise(Some(&'static str)),
+        /// The allowed values; empty for any.
+        pub values: &'static [&'static str] = &[] => among(_),
+        /// Markdown for documentation.
+        pub doc: &'static str = "" => describe(_),
+    }
 }
 
 /// Declares a required server variable.
 pub const fn variable(attribute: &'static str, environment: &'static str) -> Variable {
-    Variable {
-        attribute,
-        environment,
-        default: None,
-        values: &[],
-        doc: "",
-    }
-}
-
-impl Variable {
-    /// Sets the default value.
-    pub const fn otherwise(mut self, default: &'static str) -> Self {
-        self.default = Some(default);
-        self
-    }
-
-    /// Sets the allowed values.
-    pub const fn among(mut self, values: &'static [&'static str]) -> Self {
-        self.values = values;
-        self
-    }
-
-    /// Markdown for documentation.
-    pub const fn describe(mut self, doc: &'static str) -> Self {
-        self.doc = doc;
-        self
-    }
+    Variable::new(attribute, environment)
 }
 
 /// An additional server that some operations use.

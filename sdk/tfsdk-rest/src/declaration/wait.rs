@@ -32,92 +32,79 @@ pub enum Sign {
     Path(&'static str),
 }
 
-/// A condition to poll for after a request. Response paths are dotted names, and `*` matches every
-/// element.
-///
-/// # Examples
-///
-/// ```
-/// use tfsdk_rest::declaration::*;
-///
-/// static WAITS: &[Wait] = &[
-///     status("state").done(&["ready"]).fail(&["failed"]),
-///     until_gone(),
-/// ];
-/// static BINDING: Binding = Binding::new()
-///     .waits(WAITS)
-///     .timeouts(&[(Step::Create, 600)]);
-/// ```
-#[derive(Clone, Copy, Debug)]
-pub struct Wait {
-    /// The source to poll.
-    pub sign: Sign,
-    /// The steps after which to wait.
-    pub after: &'static [Step],
-    /// The path of the operation's status. If empty, the wait continues while the HTTP status is
-    /// 202.
-    pub field: &'static str,
-    /// Status values that mean success.
-    pub done: &'static [&'static str],
-    /// Status values that mean failure.
-    pub fail: &'static [&'static str],
-    /// The path of a second status, which says whether an operation that is `done` has succeeded.
-    pub outcome: &'static str,
-    /// The values of `outcome` that mean success. Any other means failure.
-    pub success: &'static [&'static str],
-    /// The attribute, or path in the operation, that holds the failure message.
-    pub message: &'static str,
-    /// The path in the operation that is set only on failure.
-    pub error: &'static str,
-    /// The path of the object, or of its URL, in the completed operation.
-    pub result: &'static str,
-    /// The polling interval; `None` for increasing intervals.
-    pub every: Option<Duration>,
-    /// The delay before the first poll.
-    pub delay: Duration,
-}
-
-const fn new(sign: Sign, after: &'static [Step]) -> Wait {
-    Wait {
-        sign,
-        after,
-        field: "",
-        done: &[],
-        fail: &[],
-        outcome: "",
-        success: &[],
-        message: "",
-        error: "",
-        result: "",
-        every: None,
-        delay: Duration::ZERO,
+builder! {
+    /// A condition to poll for after a request. Response paths are dotted names, and `*` matches every
+    /// element.
+    ///
+    /// # Examples
+    ///
+    /// ```
+    /// use tfsdk_rest::declaration::*;
+    ///
+    /// static WAITS: &[Wait] = &[
+    ///     status("state").done(&["ready"]).fail(&["failed"]),
+    ///     until_gone(),
+    /// ];
+    /// static BINDING: Binding = Binding::new()
+    ///     .waits(WAITS)
+    ///     .timeouts(&[(Step::Create, 600)]);
+    /// ```
+    #[derive(Clone, Copy, Debug)]
+    pub struct Wait {
+        /// The source to poll.
+        pub sign: Sign,
+        /// The steps after which to wait.
+        pub after: &'static [Step],
+    }
+    defaults {
+        /// The path of the operation's status. If empty, the wait continues while the HTTP status is
+        /// 202.
+        pub field: &'static str = "" => field(_),
+        /// Status values that mean success.
+        pub done: &'static [&'static str] = &[] => done(_),
+        /// Status values that mean failure.
+        pub fail: &'static [&'static str] = &[] => fail(_),
+        /// The path of a second status, which says whether an operation that is `done` has succeeded.
+        pub outcome: &'static str = "",
+        /// The values of `outcome` that mean success. Any other means failure.
+        pub success: &'static [&'static str] = &[],
+        /// The attribute, or path in the operation, that holds the failure message.
+        pub message: &'static str = "" => message(_),
+        /// The path in the operation that is set only on failure.
+        pub error: &'static str = "" => error(_),
+        /// The path of the object, or of its URL, in the completed operation.
+        pub result: &'static str = "" => result(_),
+        /// The polling interval; `None` for increasing intervals.
+        pub every: Option<Duration> = None,
+        /// The delay before the first poll.
+        pub delay: Duration = Duration::ZERO,
     }
 }
 
 /// Polls the object's `attribute` after a create or update, until it has a [`done`](Wait::done)
 /// value.
 pub const fn status(attribute: &'static str) -> Wait {
-    new(Sign::Attribute(attribute), &[Step::Create, Step::Update])
+    Wait::new(Sign::Attribute(attribute), &[Step::Create, Step::Update])
 }
 
 /// Polls a deleted object until it is not found.
 pub const fn until_gone() -> Wait {
-    new(Sign::Gone, &[Step::Delete])
+    Wait::new(Sign::Gone, &[Step::Delete])
 }
 
 /// Polls the asynchronous operation whose URL is in the response header `name`.
 pub const fn operation_in_header(name: &'static str) -> Wait {
-    new(Sign::Header(name), TRACKED)
+    Wait::new(Sign::Header(name), TRACKED)
 }
 
 /// Polls the asynchronous operation whose URL is at the response path `place`.
 pub const fn operation_in_answer(place: &'static str) -> Wait {
-    new(Sign::Answer(place), TRACKED)
+    Wait::new(Sign::Answer(place), TRACKED)
 }
 
 /// Polls the asynchronous operation at `path`.
 pub const fn operation_at(path: &'static str) -> Wait {
-    new(Sign::Path(path), TRACKED)
+    Wait::new(Sign::Path(path), TRACKED)
 }
 
 const TRACKED: &[Step] = &[Step::Create, Step::Update, Step::Delete];
@@ -129,45 +116,9 @@ impl Wait {
         self
     }
 
-    /// The path of the operation's status.
-    pub const fn field(mut self, place: &'static str) -> Self {
-        self.field = place;
-        self
-    }
-
-    /// Status values that mean success.
-    pub const fn done(mut self, states: &'static [&'static str]) -> Self {
-        self.done = states;
-        self
-    }
-
-    /// Status values that mean failure.
-    pub const fn fail(mut self, states: &'static [&'static str]) -> Self {
-        self.fail = states;
-        self
-    }
-
     /// Makes `done` mean only that the operation has ended. It has succeeded if `place` has a `success` value.
     pub const fn outcome(mut self, place: &'static str, success: &'static [&'static str]) -> Self {
         (self.outcome, self.success) = (place, success);
-        self
-    }
-
-    /// The attribute, or path in the operation, that holds the failure message.
-    pub const fn message(mut self, place: &'static str) -> Self {
-        self.message = place;
-        self
-    }
-
-    /// The path in the operation that is set only on failure.
-    pub const fn error(mut self, place: &'static str) -> Self {
-        self.error = place;
-        self
-    }
-
-    /// The path of the object, or of its URL, in the completed operation.
-    pub const fn result(mut self, place: &'static str) -> Self {
-        self.result = place;
         self
     }
 
