@@ -204,3 +204,24 @@ async fn with_default_and_clear_only_a_removal_resets_a_value() {
         json!({"size": 19, "hidden": false, "alias": ""})
     );
 }
+
+#[tokio::test]
+async fn an_object_with_default_and_clear_keeps_the_members_that_were_never_configured() {
+    let members =
+        json!({"most": {"type": "integer", "nullable": true}, "strict": {"type": "boolean"}});
+    let properties = json!({"quotas": {"type": "object", "properties": members}});
+    let mapping =
+        "version: 7\nresources: {widget: {attributes: {quotas: {default: {}, clear: reset}}}}";
+    let mut w = widget("patch", properties, mapping, |_| {}).await;
+    *w.on_server() = json!({"id": "1", "quotas": {"most": 5, "strict": true}});
+    w.core.import(WIDGET, "1").await.unwrap();
+    assert_eq!(w.next(&json!({})).await, Action::NoOp);
+
+    w.converges(json!({"quotas": {"most": 7}})).await;
+    w.converges(json!({})).await;
+    let quotas = w.on_server()["quotas"].clone();
+    assert_eq!(
+        (&quotas["most"], &quotas["strict"]),
+        (&Json::Null, &json!(true))
+    );
+}

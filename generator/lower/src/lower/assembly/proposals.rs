@@ -14,7 +14,8 @@ use crate::lower::lint::confidence;
 use crate::lower::locked::{self, Lock};
 use crate::lower::overrides::renaming;
 use crate::lower::resource::{
-    self, guesses, kept_secrets, list_resource, missing_create, null_members, refresh, unoffered,
+    self, guesses, kept_members, kept_secrets, list_resource, missing_create, null_members,
+    refresh, unoffered,
 };
 use crate::lower::selection::{self, extent};
 use crate::mapping::{Extent, Lookups, ResourceMapping};
@@ -158,6 +159,7 @@ fn add_resource(
 ) {
     let (context, type_name) = (subject.context, subject.type_name(provider));
     unoffered::decide(context, &mut resource);
+    kept_members::decide(&mut resource.attributes);
     kept_secrets::decide(context, &mut resource);
     guesses::decide(
         &mut resource.attributes,

@@ -11,7 +11,8 @@ use crate::lower::locked::{self, Lock};
 use crate::lower::overrides::{documentation, renaming};
 use crate::lower::reference::lookup::unmatched;
 use crate::lower::resource::{
-    self, guesses, kept_secrets, list_resource, missing_create, null_members, refresh, unoffered,
+    self, guesses, kept_members, kept_secrets, list_resource, missing_create, null_members,
+    refresh, unoffered,
 };
 use crate::lower::union::naming::{self, Naming};
 use crate::mapping::{OperationMapping, ResourceMapping, Variants};
@@ -127,6 +128,7 @@ fn add_variant(
         return;
     }
     unoffered::decide(context, &mut resource);
+    kept_members::decide(&mut resource.attributes);
     kept_secrets::decide(context, &mut resource);
     guesses::decide(
         &mut resource.attributes,

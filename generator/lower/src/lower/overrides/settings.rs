@@ -171,6 +171,12 @@ pub fn set(attribute: &mut Attribute, entry: &AttributeMapping) {
 /// stays: `{default: 19, clear: reset}` sends 19, and `{default: server, clear: send_empty}` sends `""`.
 fn reset_only_when_removed(attribute: &mut Attribute, entry: &AttributeMapping) {
     let reset = match (entry.clear, &entry.default) {
+        // An object is reset member by member, which `kept_members` decides.
+        (Some(Clear::ByBody), Some(default)) if matches!(attribute.kind, Kind::Object(_)) => {
+            (attribute.default, attribute.reset) = (Some(default.clone()), None);
+            attribute.handling.keeps_unconfigured = true;
+            return;
+        }
         (Some(Clear::ByBody), Some(default)) => Reset::To(Box::new(default.clone())),
         (Some(Clear::ByBody), None) if entry.defaults_to_null() => {
             attribute.clear = Clear::AlwaysNull;

@@ -1,7 +1,7 @@
 //! Lowers managed resources. [`lower`] chooses one of four forms, rejects a resource that could do harm or has an
 //! undocumented path, and lets `lint` add its doubts.
 //!
-//! After the lock, `assembly` runs `unoffered`, `kept_secrets`, `guesses`, `null_members`, `list_resource` and `refresh` on the result, in this order.
+//! After the lock, `assembly` runs `unoffered`, `kept_members`, `kept_secrets`, `guesses`, `null_members`, `list_resource` and `refresh` on the result, in this order.
 //!
 //! | Question | Modules |
 //! | --- | --- |
@@ -13,6 +13,7 @@
 //! | Does its create link an existing object? | `link` |
 //! | Which attributes are secrets by their context? | `secrets` |
 //! | What do writes do with properties that have no attribute, or no change? | `unoffered`, `exact_writes` |
+//! | Which members of an object stay while they are not configured? | `kept_members` |
 //! | Which omitted secrets does an update keep? | `kept_secrets` |
 //! | Which names change its requests? | `guesses` |
 //! | Which unconfigured members of its elements do plans leave out? | `null_members` |
@@ -22,6 +23,7 @@ mod association;
 mod element;
 pub mod exact_writes;
 pub mod guesses;
+pub mod kept_members;
 pub mod kept_secrets;
 mod link;
 pub mod list_resource;

@@ -4,7 +4,6 @@
 //! and yet gives a limit to an imported coupon whose `uses` is null.
 
 use super::Kind;
-use super::unconfigured::resets_members;
 use crate::body::{self, covers, is_blank};
 use crate::fix::derive::evidence::{
     in_create, is_stored_by_update, is_two_valued, lost_null, sighting, stores_null,
@@ -79,10 +78,6 @@ impl<'a> Evidence<'a> {
                 "no read shows the value, so the first apply after an import would overwrite it"
                     .to_owned(),
             );
-        }
-        let was_computed = attribute.presence == Presence::OptionalComputed;
-        if default.is_object() && was_computed && resets_members(attribute) {
-            return Some(RESETS_IMPORTED.to_owned());
         }
         if let Some(sign) = lost_null(&self.facts(), path, attribute, default) {
             return Some(format!("{sign}, and no configuration could then have null"));

@@ -6,7 +6,7 @@
 //! | Fix | The argument was | Line |
 //! | --- | --- | --- |
 //! | `default: public` | Anything | `{default: public, clear: reset}` |
-//! | `default: ""` | Not computed, or not read | As it is: plans already removed any other value |
+//! | `default: ""`, `default: {}` | Not computed, or not read | As it is: plans already removed any other value |
 //! | `clear: send_empty` | Computed | `{default: server, clear: send_empty}` |
 //! | `clear: send_empty` | Not computed | As it is |
 
@@ -42,8 +42,7 @@ fn second_key(
         before.is_some_and(|attribute| attribute.presence == Presence::OptionalComputed);
     let was_read = before.is_some_and(Attribute::is_readable);
     match key {
-        // `{}` gives no value. It has the members planned one by one, which `rule` judges.
-        "default" if value == "server" || value.is_object() => None,
+        "default" if value == "server" => None,
         "default" if is_blank(value) || value == "{}" => {
             (was_computed && was_read).then_some(("clear", "reset"))
         }
@@ -53,19 +52,4 @@ fn second_key(
         }
         _ => None,
     }
-}
-
-/// Whether a plan would change a member of this object that is not configured, if the object were.
-pub(super) fn resets_members(object: &Attribute) -> bool {
-    let mut members = object
-        .kind
-        .object()
-        .into_iter()
-        .flat_map(|all| all.values());
-    members.any(|member| {
-        let is_planned = member.presence == Presence::Optional
-            || member.is_enforced()
-            || member.default.is_some();
-        is_planned && member.is_readable()
-    })
 }
