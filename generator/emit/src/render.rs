@@ -3,6 +3,7 @@
 //!
 //! | Question | Modules |
 //! | --- | --- |
+//! | How is a template filled? | `templates` |
 //! | How are the code and the page of each type rendered? | `types`, `workers` |
 //! | Which tests does a crate get? | `lifecycle`, `hook_tests` |
 //! | What does a crate need to be published? | `publishing`, `page_size` |
@@ -18,6 +19,7 @@ mod page_size;
 mod publishing;
 pub mod report;
 mod shared_modules;
+mod templates;
 mod types;
 mod unrecorded;
 mod workers;
@@ -31,10 +33,10 @@ use crate::files::{Destination, Handwritten, Problem};
 use crate::model::Provider;
 use crate::source;
 use crate::view::{self, BesideView, Crate, PageView, ProviderView, Sdk};
-use handlebars::{Handlebars, no_escape};
 use handwritten::Inclusion;
 use serde::Serialize;
 use std::sync::LazyLock;
+use templates::Templates;
 
 macro_rules! template {
     ($name:literal) => {
@@ -126,24 +128,11 @@ fn page_path(folder: &str, page: &PageView) -> String {
 }
 
 /// Once a process: `--watch` renders many times.
-static COMPILED: LazyLock<Result<Handlebars<'static>, Problem>> = LazyLock::new(|| {
-    let mut templates = Handlebars::new();
-    templates.set_strict_mode(true);
-    templates.register_escape_fn(no_escape);
-    for (name, text) in TEMPLATES {
-        templates
-            .register_template_string(name, text)
-            .map_err(|error| Problem::bug(&error.to_string()))?;
-    }
-    Ok(templates)
-});
+static COMPILED: LazyLock<Result<Templates, Problem>> = LazyLock::new(|| Templates::compile(TEMPLATES));
 
 fn text<View: Serialize>(template: &str, view: &View) -> Result<String, Problem> {
     let templates = COMPILED.as_ref().map_err(Problem::clone)?;
-    // The error names the template, the line and the column.
-    templates
-        .render(template, view)
-        .map_err(|error| Problem::bug(&error.to_string()))
+    templates.fill(template, view)
 }
 
 /// Renders `model.yaml`. The template has only the header: a template would copy the large body four times.

@@ -1,9 +1,9 @@
 //! The result of a live test, with the coverage report, as one HTML page.
 
+use super::templates::Templates;
 use crate::files::Problem;
 use crate::report::Coverage;
 use crate::source::visible_json;
-use handlebars::{Handlebars, no_escape};
 
 /// # Errors
 /// Only a bug in `gen`.
@@ -17,11 +17,6 @@ pub fn coverage_page(coverage: &Coverage) -> Result<String, Problem> {
         "style": include_str!("../../templates/coverage/page.css"),
         "script": include_str!("../../templates/coverage/page.js"),
     });
-    let mut templates = Handlebars::new();
-    templates.set_strict_mode(true);
-    templates.register_escape_fn(no_escape);
     let page = include_str!("../../templates/coverage/page.html.hbs");
-    templates
-        .render_template(page, &view)
-        .map_err(|error| Problem::bug(&error.to_string()))
+    Templates::compile(&[("coverage", page)])?.fill("coverage", &view)
 }

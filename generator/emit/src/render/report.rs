@@ -1,8 +1,9 @@
 //! Prints the parts of the page of `gen report`. Its views hold [`Html`], so that no text can become markup.
 
+use super::templates::Templates;
 use crate::diagnostic::harmless;
 use crate::files::Problem;
-use handlebars::{Handlebars, html_escape, no_escape};
+use handlebars::html_escape;
 use serde::Serialize;
 
 pub const STYLE: &str = include_str!("../../templates/report/page.css");
@@ -70,30 +71,19 @@ pub trait View: Serialize {
 }
 
 #[derive(Debug)]
-pub struct Printer(Handlebars<'static>);
+pub struct Printer(Templates);
 
 impl Printer {
     /// # Errors
     /// Only a bug in `gen`.
     pub fn new() -> Result<Self, Problem> {
-        let mut templates = Handlebars::new();
-        templates.set_strict_mode(true);
-        templates.register_escape_fn(no_escape);
-        for (name, text) in TEMPLATES {
-            templates
-                .register_template_string(name, text)
-                .map_err(|error| Problem::bug(&error.to_string()))?;
-        }
-        Ok(Self(templates))
+        Templates::compile(&TEMPLATES).map(Self)
     }
 
     /// # Errors
     /// A template that does not fit its view.
     pub fn print<V: View>(&self, view: &V) -> Result<Html, Problem> {
-        self.0
-            .render(V::TEMPLATE, view)
-            .map(Html)
-            .map_err(|error| Problem::bug(&error.to_string()))
+        self.0.fill(V::TEMPLATE, view).map(Html)
     }
 }
 
