@@ -128,7 +128,8 @@ fn page_path(folder: &str, page: &PageView) -> String {
 }
 
 /// Once a process: `--watch` renders many times.
-static COMPILED: LazyLock<Result<Templates, Problem>> = LazyLock::new(|| Templates::compile(TEMPLATES));
+static COMPILED: LazyLock<Result<Templates, Problem>> =
+    LazyLock::new(|| Templates::compile(TEMPLATES));
 
 fn text<View: Serialize>(template: &str, view: &View) -> Result<String, Problem> {
     let templates = COMPILED.as_ref().map_err(Problem::clone)?;

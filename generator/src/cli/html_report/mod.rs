@@ -21,7 +21,7 @@ mod summary;
 mod tables;
 
 use super::arguments::{Format, InputArguments};
-use super::status::Status;
+use super::status::{IfUnreadable, Status};
 use super::{DONE, WRONG, failures_file, input, project, report, review, whole_file};
 use crate::files::Problem;
 use crate::render::report::{Html, Printer, SCRIPT, STYLE, View};
@@ -160,7 +160,7 @@ pub fn page(
     analysis: &Analysis,
     findings: &Findings,
 ) -> Result<Page, Problem> {
-    let status = Status::of_intact_files(input, analysis, findings)?;
+    let status = Status::of_analysis(input, analysis, findings, IfUnreadable::Fail)?;
     let is_ready = status.is_ready();
     let release = match &status.last_release {
         Some(version) => format!("Last release: {version}"),

@@ -14,7 +14,7 @@ pub use page::sheets;
 pub use record_file::read as read_record;
 
 use super::arguments::{Format, InputArguments};
-use super::status::Status;
+use super::status::{IfUnreadable, Status};
 use super::{DONE, WRONG, input, install, project, proofs, report, whole_file};
 use crate::files::Problem;
 use crate::report::{Analysis, one_line};
@@ -165,7 +165,7 @@ fn text(
     let overview = Overview {
         input,
         model: &analysis.model,
-        status: &Status::of_analysis(input, analysis, findings)?,
+        status: &Status::of_analysis(input, analysis, findings, IfUnreadable::Warn)?,
         findings,
         sheet,
         detail,

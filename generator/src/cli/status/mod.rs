@@ -57,32 +57,42 @@ pub struct TypeStatus {
     pub changes: Vec<Change>,
 }
 
+/// What to do if the overrides, or the record of the live test or of the release, cannot be read.
+#[derive(Clone, Copy)]
+pub enum IfUnreadable {
+    Warn,
+    /// For a reader who would not see the warning.
+    Fail,
+}
+
+impl IfUnreadable {
+    fn apply<T: Default>(
+        self,
+        read: Result<T, Problem>,
+        input: &InputArguments,
+    ) -> Result<T, Problem> {
+        match (read, self) {
+            (Err(problem), Self::Warn) => {
+                report::message("warning", &problem, input.format);
+                Ok(T::default())
+            }
+            (read, _) => read,
+        }
+    }
+}
+
 impl Status {
-    /// If the overrides, or the record of the live test or of the release, cannot be read, that is only a warning.
     pub fn of_analysis(
         input: &InputArguments,
         analysis: &Analysis,
         findings: &Findings,
+        if_unreadable: IfUnreadable,
     ) -> Result<Self, Problem> {
         let model = &analysis.model;
         let folder = project::crate_folder(input, model);
         let inspection = Inspection::of_analysis(input, analysis, findings)?;
-        let summaries = or_warn(live::summaries(input, model, &folder), input);
-        let since = or_warn(released::since(input, model), input);
-        Self::assemble(model, &folder, inspection, summaries, since)
-    }
-
-    /// Like [`Self::of_analysis`], but such a file is an error, for a reader who would not see the warning.
-    pub fn of_intact_files(
-        input: &InputArguments,
-        analysis: &Analysis,
-        findings: &Findings,
-    ) -> Result<Self, Problem> {
-        let model = &analysis.model;
-        let folder = project::crate_folder(input, model);
-        let inspection = Inspection::of_analysis(input, analysis, findings)?;
-        let summaries = live::summaries(input, model, &folder)?;
-        let since = released::since(input, model)?;
+        let summaries = if_unreadable.apply(live::summaries(input, model, &folder), input)?;
+        let since = if_unreadable.apply(released::since(input, model), input)?;
         Self::assemble(model, &folder, inspection, summaries, since)
     }
 
@@ -94,7 +104,7 @@ impl Status {
         inspection: Inspection,
     ) -> Result<Self, Problem> {
         let summaries = live::summaries(input, model, folder)?;
-        let since = or_warn(released::since(input, model), input);
+        let since = IfUnreadable::Warn.apply(released::since(input, model), input)?;
         Self::assemble(model, folder, inspection, summaries, since)
     }
 
@@ -187,13 +197,6 @@ impl TypeStatus {
             .as_ref()
             .is_some_and(|live| live.verdict != RecordedVerdict::Passed || !live.stale.is_empty())
     }
-}
-
-fn or_warn<T: Default>(result: Result<T, Problem>, input: &InputArguments) -> T {
-    result.unwrap_or_else(|problem| {
-        report::message("warning", &problem, input.format);
-        T::default()
-    })
 }
 
 /// The change that renames a type has its old name, and counts for the new one.
