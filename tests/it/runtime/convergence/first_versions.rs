@@ -6,18 +6,16 @@ use super::writes::{hiding, password};
 use serde_json::{Value as Json, json};
 use tfsdk_testing::Action;
 
-/// An object that was created with the password `first` under the line `earlier`.
-async fn upgraded(earlier: Json) -> Api {
-    let mapping = |mut line: Json| {
-        line["replace"] = json!(true);
-        json!({"resources": {"widget": {"attributes": {"password": line}}}}).to_string()
-    };
-    let document = document("patch", json!({"password": password()}));
-    let mut api = api(&document, &mapping(earlier), hiding).await;
+/// An object that was created with the password `first`, which the state has.
+async fn upgraded() -> Api {
+    let mut document = document("patch", json!({"password": password()}));
+    let update = "/paths/~1widgets~1{id}/patch/requestBody/content/application~1json/schema";
+    document.pointer_mut(update).unwrap()["properties"] = json!({"name": {"type": "string"}});
+    let mut api = api(&document, "", hiding).await;
     api.converges(&json!({"name": "a", "password": "first"}))
         .await;
-    let versioned = mapping(json!({"write_only": true, "version": "password_version"}));
-    api.next_run(&document, &versioned, &[WIDGET.to_owned()])
+    let versioned = "resources: {widget: {attributes: {password: {write_only: true, version: password_version}}}}";
+    api.next_run(&document, versioned, &[WIDGET.to_owned()])
         .await;
     api
 }
@@ -25,7 +23,7 @@ async fn upgraded(earlier: Json) -> Api {
 #[tokio::test]
 async fn a_value_that_differs_from_the_stored_one_replaces_the_object() {
     for version in [Json::Null, json!(1)] {
-        let mut api = upgraded(json!({})).await;
+        let mut api = upgraded().await;
         let config = json!({"name": "a", "password": "second", "password_version": version});
         api.converges(&config).await;
         assert_eq!(api.ids(), ["w2"], "{version}");
@@ -36,7 +34,7 @@ async fn a_value_that_differs_from_the_stored_one_replaces_the_object() {
 #[tokio::test]
 async fn the_stored_value_keeps_the_object_without_a_warning() {
     for version in [Json::Null, json!(1)] {
-        let mut api = upgraded(json!({})).await;
+        let mut api = upgraded().await;
         let mut config = json!({"name": "a", "password": "first", "password_version": version});
         assert_eq!(text_of(&api.plan(&config).await.warnings), "");
         api.converges(&config).await;

@@ -138,14 +138,14 @@ async fn an_element_with_its_own_requests_keeps_or_loses_the_member() {
 #[tokio::test]
 async fn the_removal_of_a_computed_argument_plans_an_update() {
     for method in ["put", "patch"] {
-        let document = document(method, json!({"note": text()}));
+        let note = json!({"type": "string", "default": "none"});
+        let document = document(method, json!({"note": note}));
         let mut api = api(&document, "", without_notes).await;
         api.apply(&json!({"name": "a", "note": "old"})).await;
         let removed = json!({"name": "a"});
         api.plan(&removed).await.expect(Action::Update);
         api.converges(&removed).await;
-        let note = api.first()["note"].clone();
-        assert!(note.as_str().is_none_or(str::is_empty), "{method}: {note}");
+        assert_eq!(api.first()["note"], "none", "{method}");
     }
 }
 

@@ -2,6 +2,7 @@
 
 mod bar;
 mod changes;
+mod harm;
 mod mapping;
 mod meaning;
 mod origins;
