@@ -57,7 +57,8 @@ pub(super) fn compare(old: &Provider, new: &Provider, log: &mut ChangeLog) {
         let defaults = [old, new].map(|one| (!one.default.is_empty()).then(|| code(one.default)));
         let is_same = filled(providers[0], old.default) == filled(providers[1], new.default);
         attribute::default(defaults, old.default.is_empty() || is_same, name, log);
-        let is_secret = old.sensitive || new.sensitive;
+        // Only server variables have allowed values.
+        let is_secret = false;
         let [old, new] = [old, new]
             .map(|one| (!one.values.is_empty()).then(|| Validator::OneOf(one.values.to_vec())));
         validation::compare([old.as_slice(), new.as_slice()], name, is_secret, log);
