@@ -4,7 +4,8 @@
 //!
 //! 1. `groups` leaves out those of unrelated arguments together. If the removal of `motto` then fails and `rank` still
 //!    passes, the line for `motto` is needed and the one for `rank` is *doubtful*.
-//! 2. All doubtful lines are left out together, with all checks, in case one helps another argument.
+//! 2. All doubtful lines are left out together, with all checks, in case one helps another argument. So are the lines
+//!    that add a property to the document, which is often needless.
 //! 3. Each remaining line is left out alone, such as one for the whole object.
 //!
 //! `Scope::UntilWorse` is a whole lifecycle that stops at the first failure of a check which the best trial has proven.
@@ -16,6 +17,7 @@ use super::harmful::Suspicion;
 use super::line::{Need, is_for_argument};
 use super::routes::Routes;
 use super::{Line, ResourceTest, Trial};
+use crate::draft::ACTIONS;
 use crate::fix::derive::Fix;
 use crate::lifecycle::Scope;
 use crate::outcome::{Key, Outcome};
@@ -26,6 +28,11 @@ impl ResourceTest<'_, '_> {
     pub(super) async fn prune(&mut self, routes: Routes) {
         let mut doubtful = self.leave_out_in_groups(routes).await;
         self.keep_removals_if_over_budget(&mut doubtful);
+        doubtful.extend(
+            self.unproven(routes)
+                .into_iter()
+                .filter(only_describes_responses),
+        );
         self.drop_needless(doubtful).await;
         for fix in self.unproven(routes).iter().rev() {
             self.keep_or_drop(fix).await;
@@ -171,6 +178,14 @@ impl ResourceTest<'_, '_> {
             }
         }
     }
+}
+
+/// Whether the line is an overlay action, at most with the `id` that needs it. No adaptation depends on such a line, so the
+/// checks alone show its need.
+fn only_describes_responses(fix: &Fix) -> bool {
+    let is_action = |keys: &Vec<String>| *keys == ACTIONS;
+    let mut keys = fix.entries.iter().map(|(keys, _)| keys);
+    keys.clone().any(is_action) && keys.all(|keys| is_action(keys) || *keys == ["id"])
 }
 
 /// Whether the line only decides what a removal sends.
