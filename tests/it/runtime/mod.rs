@@ -2,6 +2,7 @@
 
 mod authentication;
 pub(crate) mod convergence;
+mod exercises;
 mod layout;
 mod lifecycle;
 mod parameters;

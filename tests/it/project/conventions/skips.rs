@@ -1,6 +1,7 @@
 //! No test is left out unless the summary counts it as ignored, with a reason.
 
 use super::{files, hand_written, report};
+use std::collections::BTreeMap;
 
 /// Text that hides a skip, and what to write instead.
 const HIDDEN_SKIPS: [(&str, &str); 4] = [
@@ -23,6 +24,25 @@ fn tests_do_not_skip_themselves() {
         if name.contains("tests") && name != file!() {
             let found = HIDDEN_SKIPS.iter().filter(|(skip, _)| text.contains(skip));
             faults.extend(found.map(|(skip, fix)| format!("{name}: has `{skip}`; {fix}")));
+        }
+    }
+    report(&faults);
+}
+
+/// The compiler does not read a file that no module declares, so its tests would silently never run.
+#[test]
+fn each_file_of_the_tests_is_a_module() {
+    let sources: BTreeMap<_, _> = files("tests/it", ".rs").into_iter().collect();
+    let mut faults = Vec::new();
+    for name in sources.keys().filter(|name| *name != "tests/it/main.rs") {
+        let path = name.trim_end_matches("/mod.rs").trim_end_matches(".rs");
+        let (folder, module) = path.rsplit_once('/').expect("a file in a folder");
+        let parent = ["/mod.rs", "/main.rs", ".rs"]
+            .iter()
+            .find_map(|ending| sources.get(&format!("{folder}{ending}")));
+        let declaration = format!("mod {module};");
+        if !parent.is_some_and(|text| text.contains(&declaration)) {
+            faults.push(format!("{name}: add `{declaration}` to its parent"));
         }
     }
     report(&faults);
