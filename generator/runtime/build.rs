@@ -5,12 +5,11 @@ use std::path::{Path, PathBuf};
 use std::{env, fs, io};
 
 /// Relative to the workspace. A package outside the workspace has none of them, and is known by its version alone.
-const SOURCES: [&str; 11] = [
+const SOURCES: [&str; 10] = [
     "Cargo.lock",
     "generator/declared/src",
     "generator/model/src",
     "generator/runtime/src",
-    "generator/stored/src",
     "sdk/tfplugin6/src",
     "sdk/tfsdk-beside/src",
     "sdk/tfsdk-conventions/src",

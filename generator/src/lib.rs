@@ -39,6 +39,7 @@ pub use gen_model::{diagnostic, model, naming};
 /// A model as the declaration that its crate has, without a compiler.
 pub mod declared {
     pub use gen_declared::{beside, flat_provider, hand_written, hooked_provider, provider};
+    pub use gen_runtime::model_file;
 }
 
 /// Input files and URLs: their text, the tree in it, and the location of each node.

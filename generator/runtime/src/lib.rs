@@ -1,4 +1,4 @@
-//! The runtime: a provider executable that serves the `model.yaml` beside it, and links no generator.
+//! The runtime: a provider executable that serves the model beside it, and links no generator.
 //!
 //! `gen install` and `gen package` copy it under a provider's name, such as `terraform-provider-acme_v1.2.0`. `gen`
 //! links this crate too, so a `gen` without the file `gen-runtime` can copy itself instead.

@@ -1,8 +1,10 @@
 //! `gen install`
 
 use super::{Project, assert_has};
+use crate::generation::cases;
 use crate::runtime::convergence::api::{Store, document};
 use fake_api::FakeApi;
+use generator::declared::{self, model_file};
 use serde_json::{Value as Json, json};
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -160,6 +162,11 @@ fn a_damaged_package_is_written_again_only_if_its_history_survives() {
     fs::write(&models(&first)[0], "").unwrap();
     assert_eq!(project.json(INSTALL)["version"], first["version"]);
     assert_eq!(fs::read(&models(&first)[0]).unwrap(), good);
+    let runtime_model = package(&first).join(model_file::NAME);
+    let good = fs::read(&runtime_model).unwrap();
+    fs::remove_file(&runtime_model).unwrap();
+    assert_eq!(project.json(INSTALL)["version"], first["version"]);
+    assert_eq!(fs::read(&runtime_model).unwrap(), good);
     for model in models(&first) {
         fs::write(model, "").unwrap();
     }
@@ -239,21 +246,33 @@ data "acme_widget" "none" {{
 }
 
 #[test]
+fn the_runtime_declares_what_the_whole_model_does() {
+    let folder = tempfile::tempdir().unwrap();
+    for model in cases::lowered().iter().map(|case| &case.model) {
+        let text = model_file::text(model).unwrap();
+        fs::write(folder.path().join(model_file::NAME), text).unwrap();
+        let loaded = model_file::load(folder.path()).unwrap();
+        let [whole, served] =
+            [model, &loaded].map(|model| format!("{:#?}", declared::provider(model)));
+        let difference = whole.lines().zip(served.lines()).find(|(a, b)| a != b);
+        assert_eq!(difference, None, "{}", model.title);
+    }
+}
+
+#[test]
 #[ignore = "needs Terraform"]
 fn terraform_reports_a_damaged_or_newer_model() {
     let project = project("integer");
     let installed = project.json(INSTALL);
-    let good = fs::read_to_string(&models(&installed)[0]).unwrap();
-    let truncated = &good[..good.find("\ndata_sources:").unwrap() + 1];
+    let good = fs::read_to_string(package(&installed).join(model_file::NAME)).unwrap();
+    let newer = r#"{"crc32":"d85359d8","model":{"format_version":99}}"#;
     for (text, expected) in [
-        (truncated, "is damaged"),
-        (
-            &good.replace("format_version: 6", "format_version: 99"),
-            "too new",
-        ),
+        (good[..good.len() / 2].to_owned(), "is damaged"),
+        (good.replace("/widgets", "/gadgets"), "is damaged"),
+        (format!("{newer}\n"), "too new"),
     ] {
         for model in models(&installed) {
-            fs::write(model, text).unwrap();
+            fs::write(model.with_file_name(model_file::NAME), &text).unwrap();
         }
         let workspace = workspace(
             &installed,

@@ -82,7 +82,7 @@ fn a_release_has_what_registries_take_and_the_same_bytes_anywhere() {
         cat {NAME}_1.2.0_manifest.json
         unzip -p {NAME}_1.2.0_windows_arm64.zip {NAME}_v1.2.0.exe THIRD-PARTY-NOTICES.txt LICENSE
         unzip -q {NAME}_1.2.0_darwin_amd64.zip -d ../unpacked
-        test -x ../unpacked/{NAME}_v1.2.0 -a ! -x ../unpacked/model.yaml -a -s ../unpacked/model.yaml"
+        test -x ../unpacked/{NAME}_v1.2.0 -a ! -x ../unpacked/model.yaml -a -s ../unpacked/model.yaml -a -s ../unpacked/runtime.json"
     );
     let checked = project.shell(&script, 0);
     assert_eq!(checked.matches(": OK").count(), 7, "{checked}");

@@ -138,7 +138,7 @@ fn token(text: &str) -> Option<(&str, &str)> {
 }
 
 /// The key that `text` starts with, and the value on the same line.
-pub(super) fn entry(text: &str) -> Option<(Cow<'_, str>, &str)> {
+fn entry(text: &str) -> Option<(Cow<'_, str>, &str)> {
     if let Some((key, rest)) = token(text)
         && !rest.starts_with('\'')
     {

@@ -7,7 +7,8 @@
 //! | Which files and URLs are refused? | `limits`, `file_type`, `remote` |
 //! | How is a node addressed? | `pointer`, `property_path`, `glob` |
 //! | Where is it in the text? | `locate` |
-//! | How is a file that `gen` wrote read quickly? | `canonical`, `peek` |
+//! | How does a tree become a model? | `typed` |
+//! | How is a large lock read in part? | `canonical`, `peek` |
 //! | How is YAML written? | `yaml`, `quote`, `visible` |
 
 pub mod canonical;
@@ -23,6 +24,7 @@ pub mod quote;
 mod read;
 pub mod remote;
 mod tree;
+mod typed;
 mod visible;
 mod yaml;
 
@@ -38,6 +40,7 @@ pub use read::within::normal;
 pub use read::{SourceFile, Sources, read_text};
 pub use remote::{Destination, destination};
 pub use tree::{Text, Tree};
+pub use typed::typed;
 pub use visible::{is_invisible, visible_json};
 
 use serde::Serialize;
@@ -84,34 +87,4 @@ pub fn from_yaml<T: serde::de::DeserializeOwned>(text: &str) -> Result<T, String
     let deserializer = serde_yaml::Deserializer::from_str(text);
     serde_yaml::with::singleton_map_recursive::deserialize(deserializer)
         .map_err(|error| error.to_string())
-}
-
-/// A value from a file as [`to_yaml`] writes it, or what is wrong and at which bytes.
-pub fn typed<T: serde::de::DeserializeOwned>(
-    file: &SourceFile,
-) -> Result<T, (String, std::ops::Range<usize>)> {
-    // In a file that `gen` wrote, Unicode spaces are content.
-    if let Some(Ok(value)) = file.verbatim.as_deref().map(from_yaml) {
-        return Ok(value);
-    }
-    // The tree is there already; the much slower YAML parser is only needed for positions.
-    if let Ok(value) = serde_json::from_str(&file.tree.to_json()) {
-        return Ok(value);
-    }
-    let deserializer = serde_yaml::Deserializer::from_str(&file.text);
-    serde_yaml::with::singleton_map_recursive::deserialize(deserializer).map_err(
-        |error: serde_yaml::Error| {
-            let start = file
-                .text
-                .floor_char_boundary(error.location().map_or(0, |at| at.index()));
-            let length = file.text[start..]
-                .find([':', ',', '}', '\r', '\n'])
-                .unwrap_or(0);
-            let message = error.to_string();
-            let message = message
-                .rsplit_once(" at line ")
-                .map_or(&*message, |(what, _)| what);
-            (message.to_owned(), start..start + length)
-        },
-    )
 }

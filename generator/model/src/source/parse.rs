@@ -1,36 +1,29 @@
 //! Parses JSON or YAML text into a [`Tree`]. The content decides which it is, never a file name or a media type.
 
-pub(super) mod build;
-pub(super) mod chunks;
+mod build;
 mod digits;
 mod error;
 mod jsonc;
+mod libyaml;
+mod scalar;
 mod spaces;
-mod surrogates;
+mod yaml;
 
-use super::Tree;
-use super::limits::{self, Limit};
-use build::{Builder, MergeKeys};
+use super::locate::Spans;
+use super::{Tree, limits};
+use build::Builder;
 use digits::Digits;
 use error::SyntaxError;
 
 #[derive(Default)]
 pub(super) struct Parsed {
     pub tree: Tree,
+    /// Absent for JSON.
+    pub spans: Option<Spans>,
     /// Duplicate keys.
     pub repeated: Vec<Box<str>>,
     /// The original text, if Unicode spaces were replaced in YAML.
     pub verbatim: Option<String>,
-}
-
-impl Parsed {
-    fn new((tree, repeated): (Tree, Vec<Box<str>>)) -> Self {
-        Self {
-            tree,
-            repeated,
-            verbatim: None,
-        }
-    }
 }
 
 /// Parses `text`, and leaves in it the standard JSON or YAML that positions refer to.
@@ -61,18 +54,11 @@ fn lenient_json(text: &mut String) -> Result<Parsed, SyntaxError> {
 
 fn lenient_yaml(text: &mut String) -> Result<Parsed, SyntaxError> {
     let verbatim = spaces::normalised(text).map(|normal| std::mem::replace(text, normal));
-    let mut result = yaml(text);
-    if result.as_ref().is_err_and(SyntaxError::is_of_an_escape)
-        && let Some(joined) = surrogates::joined(text)
-    {
-        *text = joined;
-        result = yaml(text);
-    }
-    match (result, verbatim) {
+    match (yaml(text), verbatim) {
         (Ok(parsed), verbatim) => Ok(Parsed { verbatim, ..parsed }),
         // The spaces may have been content after all.
-        (Err(error), Some(verbatim)) if !error.is_limit => {
-            let parsed = yaml(&verbatim).map_err(|_| error)?;
+        (Err(error), Some(mut verbatim)) if !error.is_limit => {
+            let parsed = yaml(&mut verbatim).map_err(|_| error)?;
             *text = verbatim;
             Ok(parsed)
         }
@@ -82,29 +68,35 @@ fn lenient_yaml(text: &mut String) -> Result<Parsed, SyntaxError> {
 
 fn json(text: &str) -> Result<Parsed, SyntaxError> {
     let mut deserializer = serde_json::Deserializer::from_str(text);
-    Builder::new(text.len(), MergeKeys::Keep)
+    let (tree, repeated) = Builder::new(text.len())
         .with_digits(Digits::new(text))
         .build(&mut deserializer)
-        .and_then(|built| deserializer.end().map(|()| Parsed::new(built)))
-        .map_err(|error| SyntaxError::json(text, &error))
+        .and_then(|built| deserializer.end().map(|()| built))
+        .map_err(|error| SyntaxError::json(text, &error))?;
+    Ok(Parsed {
+        tree,
+        repeated,
+        ..Parsed::default()
+    })
 }
 
-fn yaml(text: &str) -> Result<Parsed, SyntaxError> {
-    if let Some(offset) = limits::excess_yaml_bracket(text) {
-        return Err(SyntaxError::limit("YAML", Limit::YamlBrackets, offset));
+/// Parses `text` as YAML with its Unicode spaces, and leaves in it the YAML 1.2 that positions refer to.
+pub(super) fn yaml(text: &mut String) -> Result<Parsed, SyntaxError> {
+    libyaml::replace_line_breaks(text);
+    let mut read_again = 0;
+    loop {
+        match yaml::read(text) {
+            Err(SyntaxError {
+                respelling: Some(respelling),
+                ..
+            }) if read_again < limits::READ_AGAIN => respelling.apply(text),
+            result => return result,
+        }
+        read_again += text.len();
     }
-    let builder = Builder::new(text.len(), MergeKeys::Apply);
-    if let Some(tree) = chunks::build(&builder, text) {
-        return Ok(Parsed::new((tree, builder.into_repeated())));
-    }
-    if let Some(offset) = limits::excess_yaml_entry(text) {
-        return Err(match builder.exceeded() {
-            Some(limit) => SyntaxError::limit("YAML", limit, 0),
-            None => SyntaxError::limit("YAML", Limit::YamlEntries, offset),
-        });
-    }
-    Builder::new(text.len(), MergeKeys::Apply)
-        .build(serde_yaml::Deserializer::from_str(text))
-        .map(Parsed::new)
-        .map_err(|error| SyntaxError::yaml(text, &error))
+}
+
+/// Whether `text` is a spelling of `value`, as `1e3` is of 1000.
+pub(super) fn means(text: &str, value: &Tree) -> bool {
+    yaml::read(text).is_ok_and(|parsed| parsed.tree == *value)
 }

@@ -5,16 +5,17 @@ mod encoding;
 mod neighbours;
 pub(super) mod within;
 
-use super::locate::duplicates::repetitions;
 use super::locate::origin::Grafts;
-use super::parse::{Parsed, parse};
+use super::locate::{Spans, json};
+use super::parse::{self, Parsed, parse};
 use super::remote::Fetch;
 use super::tree::index::MemberIndex;
-use super::{FileType, Place, Pointer, Position, Tree, limits, locate, remote};
+use super::{FileType, Place, Pointer, Position, Tree, remote};
 use crate::diagnostic::{Code, Diagnostic};
 use encoding::decode;
+use std::borrow::Cow;
 use std::cell::RefCell;
-use std::collections::{BTreeMap, HashMap};
+use std::collections::{BTreeMap, BTreeSet, HashMap};
 use std::ffi::{OsStr, OsString};
 use std::ops::Range;
 use std::path::{Path, PathBuf};
@@ -36,11 +37,24 @@ pub struct SourceFile {
     /// Duplicate keys. The tree has the last value of each.
     pub repeated: Vec<Box<str>>,
     pub(super) member_index: MemberIndex,
+    /// Absent for JSON.
+    pub(super) spans: Option<Rc<Spans>>,
     /// The original text, if Unicode spaces were replaced in `text`.
     pub(super) verbatim: Option<String>,
 }
 
 impl SourceFile {
+    fn new(text: String, parsed: Parsed) -> Self {
+        Self {
+            text,
+            tree: parsed.tree,
+            repeated: parsed.repeated,
+            spans: parsed.spans.map(Rc::new),
+            verbatim: parsed.verbatim,
+            ..Self::default()
+        }
+    }
+
     /// The node at `pointer`, found quickly among many.
     pub fn at(&self, pointer: &Pointer) -> Option<&Tree> {
         let mut steps = pointer.steps();
@@ -48,6 +62,39 @@ impl SourceFile {
             Tree::Object(_) => self.member_index.member(above, node, &segment),
             _ => node.step(&segment),
         })
+    }
+
+    /// The file with its Unicode spaces as content, if they were replaced and it is YAML with them too.
+    pub(super) fn as_written(&self) -> Option<Self> {
+        let mut text = self.verbatim.clone()?;
+        let parsed = parse::yaml(&mut text).ok()?;
+        Some(Self::new(text, parsed))
+    }
+
+    /// The spans of at least the `wanted` nodes, which must include their ancestors.
+    pub(super) fn spans(&self, wanted: &dyn Fn(&Pointer) -> bool) -> Cow<'_, Spans> {
+        match &self.spans {
+            Some(spans) => Cow::Borrowed(spans),
+            None => Cow::Owned(json::spans(&self.text, wanted).unwrap_or_default()),
+        }
+    }
+
+    /// The byte range of each wanted node, or of its nearest existing ancestor.
+    fn locate(&self, wanted: &[(Pointer, Place)]) -> Vec<Range<usize>> {
+        let mut on_the_way = BTreeSet::new();
+        for (pointer, _) in wanted {
+            let mut node = pointer.clone();
+            while !node.as_str().is_empty() && on_the_way.insert(node.clone()) {
+                node = node.parent();
+            }
+        }
+        let spans = self.spans(&|pointer| on_the_way.contains(pointer));
+        let find = |(pointer, place): &(Pointer, Place)| spans.find(&self.text, pointer, *place);
+        wanted.iter().map(find).collect()
+    }
+
+    pub(super) fn locate_one(&self, pointer: &Pointer, place: Place) -> Range<usize> {
+        self.locate(&[(pointer.clone(), place)]).remove(0)
     }
 }
 
@@ -181,7 +228,7 @@ impl Sources {
         Rc::clone(&self.files.borrow()[number])
     }
 
-    /// Finds many places with one more parse of each file; [`Self::locate`] is cheap afterwards.
+    /// Finds many places in one walk through each JSON file; [`Self::locate`] is cheap afterwards.
     pub fn locate_all(&self, wanted: &[(Position, Place)]) {
         let wanted: Vec<_> = wanted
             .iter()
@@ -199,7 +246,7 @@ impl Sources {
                 .iter()
                 .map(|(position, place)| (position.pointer.clone(), *place))
                 .collect();
-            let ranges = locate::locate(&self.file(number).text, &pointers);
+            let ranges = self.file(number).locate(&pointers);
             let mut located = self.located.borrow_mut();
             for (place, range) in here.into_iter().zip(ranges) {
                 located.insert(place.clone(), range);
@@ -213,19 +260,13 @@ impl Sources {
         if file.repeated.is_empty() {
             return Vec::new();
         }
-        let found = match limits::excess_yaml_entry(&file.text) {
-            None => repetitions(&file.text),
-            Some(_) => Vec::new(),
-        };
-        if found.is_empty() {
-            return file.repeated.iter().map(|key| message(key)).collect();
-        }
-        found
-            .into_iter()
-            .map(|one| {
-                message(&one.key)
-                    .at_bytes(number, one.last, "again here")
-                    .at_bytes(number, one.first, "first here")
+        let spans = file.spans(&|_| true);
+        let repetitions = spans.repetitions(&file.text).into_iter();
+        repetitions
+            .map(|repetition| {
+                message(repetition.key)
+                    .at_bytes(number, repetition.last, "again here")
+                    .at_bytes(number, repetition.first, "first here")
             })
             .collect()
     }
@@ -378,11 +419,7 @@ impl Sources {
         self.files.borrow_mut().push(Rc::new(SourceFile {
             path,
             url,
-            text,
-            tree: parsed.tree,
-            repeated: parsed.repeated,
-            member_index: MemberIndex::default(),
-            verbatim: parsed.verbatim,
+            ..SourceFile::new(text, parsed)
         }));
         error.map_or(Ok(number), |error| {
             Err(Box::new(error.into_diagnostic(number)))

@@ -87,14 +87,10 @@ fn limits_are_stated() {
     for (text, expected) in [
         ("- ".repeat(200), "more than 125"),
         ("[".repeat(200), "more than 125"),
-        (format!("a: {}", "[".repeat(5_001)), "more than 5,000 are"),
+        (format!("a: {}", "[".repeat(5_001)), "more than 125"),
         (
             format!("a: &a0 [a]\n{}", aliases.collect::<String>()),
-            "more than 100 times",
-        ),
-        (
-            format!("a: [{}]", "1,".repeat(2_000_000)),
-            "more than 2,000,000",
+            "expands too far",
         ),
         (
             format!("[{}1]", "true,".repeat(5_000_000)),
@@ -106,6 +102,31 @@ fn limits_are_stated() {
             message.contains(expected) && !message.contains("is not"),
             "{message}"
         );
+    }
+}
+
+#[test]
+fn a_typed_value_takes_what_a_person_writes() {
+    #[derive(Debug, PartialEq, serde::Deserialize)]
+    #[serde(deny_unknown_fields)]
+    struct Sample {
+        texts: Vec<String>,
+        counts: Vec<u8>,
+    }
+    let sample = |text: &str| {
+        let result = typed::<Sample>(&read(text).expect(text));
+        result.map_err(|(message, bytes)| format!("{message} <{}>", &text[bytes]))
+    };
+    let edited = sample("texts: [1.0, 1e3, True, &a 7, *a]\ncounts:\n").expect("valid");
+    assert_eq!(edited.texts, ["1.0", "1e3", "True", "7", "7"]);
+    assert!(edited.counts.is_empty());
+    for (text, start, end) in [
+        ("counts: [1, x]", "counts.1: invalid type", "<x>"),
+        ("count: 1", "unknown field `count`", "<count>"),
+        ("{\"texts\": 2}", "texts: invalid type: a number", "<2>"),
+    ] {
+        let error = sample(text).expect_err(text);
+        assert!(error.starts_with(start) && error.ends_with(end), "{error}");
     }
 }
 

@@ -82,7 +82,7 @@ impl History {
         let Some((version, packages)) = self.newest_own(address) else {
             return Ok(None);
         };
-        match packages.iter().find(|folder| package::is_intact(folder).unwrap_or(false)) {
+        match packages.iter().find(|folder| package::is_intact(folder)) {
             Some(intact) => Ok(Some(Predecessor::Adopted(version, intact.clone()))),
             None => Err(Problem {
                 sentence: format!(

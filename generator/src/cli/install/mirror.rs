@@ -176,12 +176,8 @@ impl Mirror {
 /// Deletes a damaged package so that it is written again, which is safe because a version has only one model.
 fn discard_if_damaged(package: &Package, folder: &Path, executable: &str) -> io::Result<()> {
     match package.has_model_of(folder) {
-        true if package::is_executable(&folder.join(executable))
-            && package.has_old_provider_of(folder) =>
-        {
-            Ok(())
-        }
-        false if package::is_intact(folder).unwrap_or(false) => Err(io::Error::other(format!(
+        true if package.can_run_in(folder, executable) => Ok(()),
+        false if package::is_intact(folder) => Err(io::Error::other(format!(
             "`{}` has another provider of this version",
             folder.display()
         ))),

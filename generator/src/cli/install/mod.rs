@@ -34,7 +34,7 @@ pub use address::{Address, HOSTS};
 pub use consent::is_interactive;
 pub use history::History;
 pub use lock_file::{check_lock, is_lock};
-pub use package::is_licence;
+pub use package::{MODEL, MODEL_FILES, is_licence};
 pub use project_locks::{ProjectLocks, is_lock_of};
 pub use successor::{Purpose, Request, Stop, Successor};
 

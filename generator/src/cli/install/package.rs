@@ -1,5 +1,5 @@
-//! Writes and compares the files that `gen install` puts into a mirror: a copy of the runtime, the model with its
-//! checksum, and the old provider of `--beside`, if any.
+//! Writes and compares the files that `gen install` puts into a mirror: a copy of the runtime, the part of the model
+//! that it reads, the whole model with its checksum, and the old provider of `--beside`, if any.
 
 use super::lock_file::{self, LockFile};
 use super::version::Version;
@@ -8,18 +8,25 @@ use crate::cli::runtime::LocalRuntime;
 use crate::files::Problem;
 use crate::model::Provider;
 use crate::source;
-use gen_runtime::{PREFIX, model_file};
+use gen_runtime::{PREFIX, is_executable, model_file};
 use std::fs::{self, File, Permissions};
 use std::io::{self, BufRead as _, BufReader, Write as _};
 use std::os::unix::fs::PermissionsExt as _;
 use std::path::{Path, PathBuf};
 
-pub use gen_runtime::is_executable;
-pub use gen_runtime::model_file::{MODEL, is_intact};
+/// The whole model, for later runs of `gen`.
+pub const MODEL: &str = "model.yaml";
+
+/// The files of a package that have its model.
+pub const MODEL_FILES: [&str; 2] = [MODEL, model_file::NAME];
+
+/// The first line, up to the CRC-32 of the other lines. A truncated model would still be valid YAML.
+const HEADER: &str = "# Written by `gen install`. Do not edit. CRC-32: ";
 
 pub struct Package {
     /// The header and the YAML.
     model: String,
+    runtime_model: String,
     release: String,
     /// The originals of the files in the old provider's folder. The first is its executable.
     old: Vec<PathBuf>,
@@ -29,14 +36,20 @@ impl Package {
     pub fn of(model: &Provider, release: &str, old: Option<&OldProvider>) -> Result<Self, Problem> {
         let yaml = source::to_yaml(model).map_err(|error| Problem::bug(&error))?;
         Ok(Self {
-            model: model_file::text(&yaml),
+            model: format!("{}\n{yaml}", header(&yaml)),
+            runtime_model: model_file::text(model)
+                .map_err(|error| Problem::bug(&error.to_string()))?,
             release: release.to_owned(),
             old: old.map(files_of).unwrap_or_default(),
         })
     }
 
-    pub fn model_file(&self) -> &str {
-        &self.model
+    /// The name and the text of each of [`MODEL_FILES`].
+    pub fn model_files(&self) -> [(&str, &str); 2] {
+        [
+            (MODEL, self.model.as_str()),
+            (model_file::NAME, self.runtime_model.as_str()),
+        ]
     }
 
     pub fn yaml(&self) -> &str {
@@ -61,14 +74,21 @@ impl Package {
     }
 
     pub fn has_model_of(&self, folder: &Path) -> bool {
-        fs::read(folder.join(MODEL)).is_ok_and(|bytes| bytes == self.model.as_bytes())
+        has_text(&folder.join(MODEL), &self.model)
+    }
+
+    /// Whether `folder` has what the runtime needs to serve this package.
+    pub fn can_run_in(&self, folder: &Path, executable: &str) -> bool {
+        is_executable(&folder.join(executable))
+            && has_text(&folder.join(model_file::NAME), &self.runtime_model)
+            && self.has_old_provider_of(folder)
     }
 
     pub fn old_version(&self) -> Option<Version> {
         Version::of_executable(self.old.first()?.file_name()?.to_str()?)
     }
 
-    pub fn has_old_provider_of(&self, folder: &Path) -> bool {
+    fn has_old_provider_of(&self, folder: &Path) -> bool {
         self.old.first().is_none_or(|original| {
             let copy = folder.join(old_name(original));
             is_executable(&copy) && are_equal(original, &copy).unwrap_or(false)
@@ -79,8 +99,7 @@ impl Package {
     pub fn is_in(&self, folder: &Path, executable: &str) -> bool {
         let copy = folder.join(executable);
         self.has_model_of(folder)
-            && self.has_old_provider_of(folder)
-            && is_executable(&copy)
+            && self.can_run_in(folder, executable)
             && are_equal(&LocalRuntime::get().path, &copy).unwrap_or(false)
     }
 
@@ -106,20 +125,40 @@ impl Package {
                 File::open(&copy)?.sync_all()?;
             }
         }
-        let mut model = File::create(folder.join(MODEL))?;
-        model.write_all(self.model.as_bytes())?;
-        model.sync_all()
+        for (name, text) in self.model_files() {
+            let mut file = File::create(folder.join(name))?;
+            file.write_all(text.as_bytes())?;
+            file.sync_all()?;
+        }
+        Ok(())
     }
+}
+
+fn header(yaml: &str) -> String {
+    format!("{HEADER}{:08x}", crc32fast::hash(yaml.as_bytes()))
+}
+
+/// Whether the whole model in `folder` is there, and as it was written.
+pub fn is_intact(folder: &Path) -> bool {
+    let text = fs::read_to_string(folder.join(MODEL)).unwrap_or_default();
+    text.split_once('\n')
+        .is_some_and(|(first, yaml)| first == header(yaml))
+}
+
+fn has_text(path: &Path, text: &str) -> bool {
+    fs::read(path).is_ok_and(|bytes| bytes == text.as_bytes())
 }
 
 /// The old provider's executable, its licence, and its model if `gen` has installed it too.
 fn files_of(old: &OldProvider) -> Vec<PathBuf> {
+    let folder = Path::new(".").join(old.executable.with_file_name(""));
+    let is_installed = is_intact(&folder);
     let is_wanted = |path: &PathBuf| {
         let name = path.file_name().unwrap_or_default().to_string_lossy();
-        path.is_file()
-            && (is_licence(&name) && old.licence.is_none() || name == MODEL && is_installed(path))
+        let is_own_licence = is_licence(&name) && old.licence.is_none();
+        let is_model = is_installed && MODEL_FILES.contains(&&*name);
+        path.is_file() && (is_own_licence || is_model)
     };
-    let folder = Path::new(".").join(old.executable.with_file_name(""));
     let neighbours = super::sorted_entries(&folder).into_iter().filter(is_wanted);
     [old.executable.clone()]
         .into_iter()
@@ -131,10 +170,6 @@ fn files_of(old: &OldProvider) -> Vec<PathBuf> {
 pub fn is_licence(file_name: &str) -> bool {
     let starts = ["LICENSE", "LICENCE", "COPYING", "NOTICE"];
     starts.iter().any(|start| file_name.starts_with(start))
-}
-
-fn is_installed(model: &Path) -> bool {
-    is_intact(&model.with_file_name("")).unwrap_or(false)
 }
 
 fn old_name(original: &Path) -> PathBuf {

@@ -6,7 +6,6 @@ use super::{DIST, Release, executable, executable_suffix, old_provider, read};
 use crate::cli::install::{Successor, is_licence, sorted_entries};
 use crate::files::Problem;
 use crate::model::Provider;
-use gen_runtime::model_file::MODEL;
 use std::collections::BTreeMap;
 use std::path::Path;
 
@@ -41,10 +40,9 @@ impl Contents {
                 release.executable(platform),
                 Entry::executable(runtime.executable),
             );
-            files.insert(
-                MODEL.to_owned(),
-                Entry::plain(next.package.model_file().into()),
-            );
+            for (name, text) in next.package.model_files() {
+                files.insert(name.to_owned(), Entry::plain(text.into()));
+            }
             files.extend(
                 runtime
                     .notices

@@ -4,11 +4,10 @@ use super::archive::{self, Entry, Files, sha256};
 use super::contents::{file_name, files_in};
 use super::download::{self, Download};
 use super::{executable_suffix, read};
-use crate::cli::install::is_licence;
+use crate::cli::install::{MODEL_FILES, is_licence};
 use crate::files::Problem;
 use crate::model::{Beside, PinnedFile};
 use gen_runtime::PREFIX;
-use gen_runtime::model_file::MODEL;
 use std::path::Path;
 use tfsdk_conventions::collections::IntoMap;
 
@@ -49,7 +48,10 @@ pub fn files(old: &Beside, platform: &str) -> Result<Files, Problem> {
         files.retain(|name, _| !is_licence(name));
         files.insert(file_name(licence), Entry::plain(read(licence)?));
     }
-    if files.keys().all(|name| name == MODEL) {
+    if files
+        .keys()
+        .all(|name| MODEL_FILES.contains(&name.as_str()))
+    {
         let help = "set `provider.beside.licence` in the mapping";
         return Err(failed("has no licence file beside it", help));
     }
@@ -62,7 +64,7 @@ pub fn files(old: &Beside, platform: &str) -> Result<Files, Problem> {
 }
 
 fn is_companion(name: &str) -> bool {
-    is_licence(name) || name == MODEL
+    is_licence(name) || MODEL_FILES.contains(&name)
 }
 
 fn fetch(pinned: &PinnedFile) -> Result<Vec<u8>, Problem> {

@@ -1,32 +1,23 @@
 //! Finds the byte ranges of nodes in a JSON text, for diagnostics, and skips every value that contains none of them.
-//!
-//! A YAML parser would buffer all tokens of the outermost object.
 
-use super::Found;
+use super::Spans;
 use crate::source::Pointer;
-use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
 
-/// The byte ranges of the `wanted` nodes, which must include their ancestors; `None` unless the text is JSON.
-pub(crate) fn find(text: &str, wanted: &BTreeSet<Pointer>) -> Option<BTreeMap<Pointer, Found>> {
+/// The spans of the `wanted` nodes, which must include their ancestors; `None` unless the text is JSON.
+pub(in crate::source) fn spans(text: &str, wanted: &dyn Fn(&Pointer) -> bool) -> Option<Spans> {
     let mut walk = Walk {
         text,
         place: 0,
         wanted,
-        found: BTreeMap::new(),
     };
-    match walk.next()? {
-        b'{' | b'[' => walk.value(&Pointer::root())?,
-        _ => return None,
-    }
-    Some(walk.found)
+    walk.value(&Pointer::root())
 }
 
 struct Walk<'t> {
     text: &'t str,
     place: usize,
-    wanted: &'t BTreeSet<Pointer>,
-    found: BTreeMap<Pointer, Found>,
+    wanted: &'t dyn Fn(&Pointer) -> bool,
 }
 
 impl<'t> Walk<'t> {
@@ -51,68 +42,61 @@ impl<'t> Walk<'t> {
     }
 
     /// Reads a value on the way to wanted ones.
-    fn value(&mut self, pointer: &Pointer) -> Option<()> {
+    fn value(&mut self, pointer: &Pointer) -> Option<Spans> {
         let first = self.next()?;
         let start = self.place;
-        let end = match first {
-            b'{' | b'[' => start + 1,
-            _ => {
-                self.skip()?;
-                self.place
-            }
-        };
-        self.found.entry(pointer.clone()).or_default().value = Some(start..end);
-        match first {
-            b'{' => self.members(pointer),
-            b'[' => self.elements(pointer),
-            _ => Some(()),
-        }
+        Some(match first {
+            b'{' => Spans::new(start..start + 1, self.members(pointer)?),
+            b'[' => Spans::new(start..start + 1, self.elements(pointer)?),
+            _ => self.skipped()?,
+        })
     }
 
-    fn members(&mut self, pointer: &Pointer) -> Option<()> {
+    /// Skips a value, and returns its range alone.
+    fn skipped(&mut self) -> Option<Spans> {
+        self.next()?;
+        let start = self.place;
+        self.skip()?;
+        Some(Spans::new(start..self.place, Vec::new()))
+    }
+
+    fn members(&mut self, pointer: &Pointer) -> Option<Vec<Spans>> {
+        let mut members = Vec::new();
         self.eat(b'{')?;
-        if self.next()? == b'}' {
-            return self.eat(b'}');
-        }
-        loop {
-            self.next()?;
+        while self.has_more(b'}')? {
             let range = self.string()?;
-            let raw = &self.text[range.clone()];
-            let child = match raw.contains('\\') {
-                true => pointer.child(&serde_json::from_str::<String>(raw).ok()?),
-                false => pointer.child(&raw[1..raw.len() - 1]),
-            };
+            let key: String = serde_json::from_str(&self.text[range.clone()]).ok()?;
+            let child = pointer.child(&key);
             self.eat(b':')?;
-            if self.wanted.contains(&child) {
-                self.found.entry(child.clone()).or_default().key = Some(range);
-                self.value(&child)?;
+            if (self.wanted)(&child) {
+                members.push(self.value(&child)?.of_member(key.into(), range));
             } else {
                 self.skip()?;
             }
-            if self.next()? == b'}' {
-                return self.eat(b'}');
-            }
-            self.eat(b',')?;
         }
+        Some(members)
     }
 
-    fn elements(&mut self, pointer: &Pointer) -> Option<()> {
+    fn elements(&mut self, pointer: &Pointer) -> Option<Vec<Spans>> {
+        let mut elements = Vec::new();
         self.eat(b'[')?;
-        if self.next()? == b']' {
-            return self.eat(b']');
+        while self.has_more(b']')? {
+            let child = pointer.child(&elements.len().to_string());
+            let is_wanted = (self.wanted)(&child);
+            elements.push(if is_wanted {
+                self.value(&child)?
+            } else {
+                self.skipped()?
+            });
         }
-        for index in 0_usize.. {
-            let child = pointer.child(&index.to_string());
-            match self.wanted.contains(&child) {
-                true => self.value(&child)?,
-                false => self.skip()?,
-            }
-            if self.next()? == b']' {
-                break;
-            }
-            self.eat(b',')?;
-        }
-        self.eat(b']')
+        Some(elements)
+    }
+
+    /// Goes to the next entry of a collection, or past its `end`.
+    fn has_more(&mut self, end: u8) -> Option<bool> {
+        self.eat(b',');
+        self.next()?;
+        Some(self.eat(end).is_none())
     }
 
     /// The bytes of the string that begins here.

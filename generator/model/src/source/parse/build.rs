@@ -1,23 +1,17 @@
-//! Builds a [`Tree`] from a YAML or JSON parser, as a serde visitor. It interns short strings, applies YAML merge keys,
-//! records duplicate keys, and enforces size limits against hostile input.
+//! What the JSON and YAML readers share in building a [`Tree`]: it interns short strings, records duplicate keys, and
+//! enforces size limits against hostile input. It is also the serde visitor for JSON.
 
 use super::digits::Digits;
 use crate::source::limits::{self, Limit};
 use crate::source::tree::{Text, Tree};
 use foldhash::HashSet;
-use serde::de::{
-    DeserializeSeed, Deserializer, EnumAccess, Error, MapAccess, SeqAccess, VariantAccess, Visitor,
-};
+use serde::de::{DeserializeSeed, Deserializer, Error, MapAccess, SeqAccess, Visitor};
 use std::cell::{Cell, RefCell};
 use std::collections::BTreeMap;
 use std::fmt;
 
-/// Whether `<<` takes over the members of other objects, as in YAML, or is a key like any other.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum MergeKeys {
-    Apply,
-    Keep,
-}
+/// In YAML, the key that takes over the members of other objects.
+pub const MERGE_KEY: &str = "<<";
 
 /// Longer strings are not interned.
 const SHORT: usize = 64;
@@ -27,14 +21,12 @@ const MOST_SHARED: usize = 400_000;
 
 /// The state for building one document.
 pub struct Builder<'t> {
-    merge_keys: MergeKeys,
     /// The exact digits of a JSON text's numbers, which its parser rounds.
     digits: Option<Digits<'t>>,
     /// Bytes that may still be built: aliases let a short text stand for an endless document.
     budget: Cell<usize>,
     /// How many more values may be built.
     values: Cell<usize>,
-    exceeded: Cell<Option<Limit>>,
     /// Duplicate keys.
     repeated: RefCell<Vec<Box<str>>>,
     /// Interned strings.
@@ -42,13 +34,11 @@ pub struct Builder<'t> {
 }
 
 impl<'t> Builder<'t> {
-    pub fn new(text_length: usize, merge_keys: MergeKeys) -> Self {
+    pub fn new(text_length: usize) -> Self {
         Self {
-            merge_keys,
             digits: None,
             budget: Cell::new(limits::expanded_bytes(text_length)),
             values: Cell::new(limits::VALUES),
-            exceeded: Cell::new(None),
             repeated: RefCell::default(),
             texts: RefCell::default(),
         }
@@ -65,7 +55,7 @@ impl<'t> Builder<'t> {
     /// The tree, and its duplicate keys.
     ///
     /// # Errors
-    /// Those of the parser, and a document that its aliases make too large.
+    /// Those of the parser, and a document beyond a limit.
     pub fn build<'de, D: Deserializer<'de>>(
         self,
         deserializer: D,
@@ -74,32 +64,12 @@ impl<'t> Builder<'t> {
         Ok((tree, self.into_repeated()))
     }
 
-    /// A builder for one of `count` threads, with its share of what the limits still allow.
-    pub fn share(&self, count: usize) -> Builder<'static> {
-        Builder {
-            budget: Cell::new(self.budget.get() / count),
-            values: Cell::new(self.values.get() / count),
-            ..Builder::new(0, self.merge_keys)
-        }
-    }
-
-    /// Takes back all shares, in the order of their texts.
-    pub fn reunite(&self, shares: Vec<Builder<'_>>) {
-        self.budget.set(self.budget.get() % shares.len());
-        self.values.set(self.values.get() % shares.len());
-        for share in shares {
-            self.budget.update(|own| own + share.budget.get());
-            self.values.update(|own| own + share.values.get());
-            self.repeated.borrow_mut().extend(share.into_repeated());
-        }
-    }
-
     /// The duplicate keys. The tree has the last value of each.
     pub fn into_repeated(self) -> Vec<Box<str>> {
         self.repeated.into_inner()
     }
 
-    fn text(&self, text: &str) -> Text {
+    pub fn text(&self, text: &str) -> Text {
         if text.len() > SHORT {
             return Text::from(text);
         }
@@ -114,51 +84,37 @@ impl<'t> Builder<'t> {
         new
     }
 
-    /// The limit that stopped the builder.
-    pub fn exceeded(&self) -> Option<Limit> {
-        self.exceeded.get()
-    }
-
-    fn refuse<E: Error>(&self, limit: Limit) -> E {
-        self.exceeded.set(Some(limit));
-        E::custom(limit.problem())
-    }
-
-    fn spend<E: Error>(&self, bytes: usize) -> Result<(), E> {
-        let rest = self.budget.get().checked_sub(bytes + 8);
-        self.budget
-            .set(rest.ok_or_else(|| self.refuse::<E>(Limit::AliasBytes))?);
+    /// Counts a new node, without its descendants, towards the limits.
+    pub fn count(&self, node: &Tree) -> Result<(), Limit> {
+        let bytes = match node {
+            Tree::Null | Tree::Boolean(_) | Tree::Number(_) => 8,
+            Tree::String(text) => 8 + text.len(),
+            Tree::Array(_) => 16,
+            Tree::Object(members) => members.iter().fold(16, |sum, (key, _)| sum + 8 + key.len()),
+        };
+        let values = self.values.get().checked_sub(1);
+        self.values.set(values.ok_or(Limit::Values)?);
+        let budget = self.budget.get().checked_sub(bytes);
+        self.budget.set(budget.ok_or(Limit::AliasBytes)?);
         Ok(())
     }
 
-    fn number<E: Error>(&self, digits: String) -> Result<Tree, E> {
-        self.spend(0)?;
-        Ok(Tree::Number(self.text(&digits)))
+    /// A copy for an anchor or an alias, inside `depth` collections.
+    pub fn copy(&self, tree: &Tree, depth: usize) -> Result<Tree, Limit> {
+        self.count_whole(tree, depth).map(|()| tree.clone())
     }
 
-    /// Own members win over merged ones, earlier merged ones over later ones.
-    fn merge<E: Error>(&self, members: Vec<Member>) -> Result<Vec<Member>, E> {
-        let (merged, mut own): (Vec<_>, Vec<_>) =
-            members.into_iter().partition(|(key, _)| &**key == "<<");
-        let mut keys: HashSet<Text> = own.iter().map(|(key, _)| key.clone()).collect();
-        for (_, value) in &merged {
-            let sources = match value {
-                Tree::Array(elements) => &elements[..],
-                single => std::slice::from_ref(single),
-            };
-            for source in sources {
-                let Tree::Object(members) = source else {
-                    return Err(E::custom("`<<` takes an object or a list of objects"));
-                };
-                for (key, value) in members {
-                    if keys.insert(key.clone()) {
-                        self.spend(weight(value) + key.len())?;
-                        own.push((key.clone(), value.clone()));
-                    }
-                }
-            }
+    fn count_whole(&self, tree: &Tree, depth: usize) -> Result<(), Limit> {
+        if depth > limits::DEPTH {
+            return Err(Limit::Depth);
         }
-        Ok(own)
+        self.count(tree)?;
+        let values = tree.members().iter().map(|(_, value)| value);
+        (values.chain(tree.elements())).try_for_each(|child| self.count_whole(child, depth + 1))
+    }
+
+    fn number<E>(&self, digits: String) -> Result<Tree, E> {
+        Ok(Tree::Number(self.text(&digits)))
     }
 
     /// Keeps the last of members with one key, as JavaScript and Python do.
@@ -196,27 +152,38 @@ fn has_repeated(members: &[Member]) -> bool {
     keys.windows(2).any(|pair| pair[0] == pair[1])
 }
 
-/// About how many bytes a copy takes.
-fn weight(tree: &Tree) -> usize {
-    match tree {
-        Tree::Number(text) | Tree::String(text) => 8 + text.len(),
-        Tree::Array(elements) => elements.iter().map(weight).sum::<usize>() + 16,
-        Tree::Object(members) => {
-            let sizes = members.iter().map(|(key, value)| key.len() + weight(value));
-            sizes.sum::<usize>() + 16
-        }
-        Tree::Null | Tree::Boolean(_) => 8,
+/// The members with their merge key applied, or `None` if it has no objects. Own members win over merged ones, and
+/// earlier merged ones over later ones.
+pub fn merged(members: Vec<Member>) -> Option<Vec<Member>> {
+    let (merges, mut own): (Vec<_>, Vec<_>) = members
+        .into_iter()
+        .partition(|(key, _)| &**key == MERGE_KEY);
+    let mut keys: HashSet<Text> = own.iter().map(|(key, _)| key.clone()).collect();
+    let sources = merges.into_iter().flat_map(|(_, value)| match value {
+        Tree::Array(elements) => elements,
+        single => vec![single],
+    });
+    for source in sources {
+        let Tree::Object(members) = source else {
+            return None;
+        };
+        own.extend(
+            members
+                .into_iter()
+                .filter(|(key, _)| keys.insert(key.clone())),
+        );
     }
+    Some(own)
 }
 
 impl<'de> DeserializeSeed<'de> for &Builder<'_> {
     type Value = Tree;
 
     fn deserialize<D: Deserializer<'de>>(self, deserializer: D) -> Result<Tree, D::Error> {
-        let rest = self.values.get().checked_sub(1);
-        self.values
-            .set(rest.ok_or_else(|| self.refuse::<D::Error>(Limit::Values))?);
-        deserializer.deserialize_any(self)
+        let tree = deserializer.deserialize_any(self)?;
+        self.count(&tree)
+            .map_err(|limit| D::Error::custom(limit.problem()))?;
+        Ok(tree)
     }
 }
 
@@ -224,24 +191,14 @@ impl<'de> Visitor<'de> for &Builder<'_> {
     type Value = Tree;
 
     fn expecting(&self, f: &mut fmt::Formatter) -> fmt::Result {
-        f.write_str("a YAML or JSON value")
+        f.write_str("a JSON value")
     }
 
     fn visit_unit<E: Error>(self) -> Result<Tree, E> {
-        self.spend(0)?;
         Ok(Tree::Null)
     }
 
-    fn visit_none<E: Error>(self) -> Result<Tree, E> {
-        self.visit_unit()
-    }
-
-    fn visit_some<D: Deserializer<'de>>(self, deserializer: D) -> Result<Tree, D::Error> {
-        self.deserialize(deserializer)
-    }
-
     fn visit_bool<E: Error>(self, value: bool) -> Result<Tree, E> {
-        self.spend(0)?;
         Ok(Tree::Boolean(value))
     }
 
@@ -262,23 +219,17 @@ impl<'de> Visitor<'de> for &Builder<'_> {
     }
 
     fn visit_f64<E: Error>(self, value: f64) -> Result<Tree, E> {
-        if let Some(digits) = &self.digits {
-            return self.number(digits.of(value));
-        }
-        match value.is_finite() {
-            true => self.number(value.to_string()),
-            // YAML's `.inf` and `.nan` have no meaning in OpenAPI; as text they are at least visible.
-            false => self.visit_string(value.to_string()),
+        match &self.digits {
+            Some(digits) => self.number(digits.of(value)),
+            None => self.number(value.to_string()),
         }
     }
 
     fn visit_str<E: Error>(self, text: &str) -> Result<Tree, E> {
-        self.spend(text.len())?;
         Ok(Tree::String(self.text(text)))
     }
 
     fn visit_seq<A: SeqAccess<'de>>(self, mut sequence: A) -> Result<Tree, A::Error> {
-        self.spend(8)?;
         let mut elements = Vec::new();
         while let Some(element) = sequence.next_element_seed(self)? {
             elements.push(element);
@@ -288,35 +239,22 @@ impl<'de> Visitor<'de> for &Builder<'_> {
     }
 
     fn visit_map<A: MapAccess<'de>>(self, mut map: A) -> Result<Tree, A::Error> {
-        self.spend(8)?;
         let mut members: Vec<Member> = Vec::new();
         while let Some(key) = map.next_key_seed(KeyOf(self))? {
-            self.spend::<A::Error>(key.len())?;
             members.push((key, map.next_value_seed(self)?));
         }
-        let merges = self.merge_keys == MergeKeys::Apply;
         let mut members = self.distinct(members);
-        if merges && members.iter().any(|(key, _)| &**key == "<<") {
-            members = self.merge(members)?;
-        }
         members.shrink_to_fit();
         Ok(Tree::Object(members))
     }
-
-    /// YAML tags (`!binary x`) carry no meaning here; the tagged value does.
-    fn visit_enum<A: EnumAccess<'de>>(self, data: A) -> Result<Tree, A::Error> {
-        let (_, value) = data.variant_seed(KeyOf(self))?;
-        value.newtype_variant_seed(self)
-    }
 }
 
-/// Reads a key: text, or another single value such as the response code `200`.
+/// Reads and interns a key.
 struct KeyOf<'a, 't>(&'a Builder<'t>);
 
 impl<'de> DeserializeSeed<'de> for KeyOf<'_, '_> {
     type Value = Text;
 
-    /// As it is written: `1.10` and `0x1F` are names here, not numbers.
     fn deserialize<D: Deserializer<'de>>(self, deserializer: D) -> Result<Text, D::Error> {
         deserializer.deserialize_str(self)
     }
@@ -326,7 +264,7 @@ impl<'de> Visitor<'de> for KeyOf<'_, '_> {
     type Value = Text;
 
     fn expecting(&self, f: &mut fmt::Formatter) -> fmt::Result {
-        f.write_str("a key, which must be one value: quote it if it contains braces or brackets")
+        f.write_str("a key")
     }
 
     fn visit_str<E: Error>(self, text: &str) -> Result<Text, E> {

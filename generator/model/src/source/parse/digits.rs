@@ -84,12 +84,12 @@ fn is_float(token: &str) -> bool {
 
 #[cfg(test)]
 mod tests {
-    use super::super::build::{Builder, MergeKeys};
+    use super::super::build::Builder;
     use super::Digits;
     use proptest::prelude::*;
 
     fn read(text: &str) -> String {
-        let builder = Builder::new(text.len(), MergeKeys::Keep).with_digits(Digits::new(text));
+        let builder = Builder::new(text.len()).with_digits(Digits::new(text));
         let mut json = serde_json::Deserializer::from_str(text);
         builder.build(&mut json).expect("JSON").0.to_json()
     }

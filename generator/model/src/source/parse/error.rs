@@ -1,11 +1,15 @@
 //! Turns YAML and JSON parser errors into messages that name the likely cause, rather than the state of the parser.
 
-use super::surrogates;
+use super::libyaml::{Respelling, is_about_a_tab};
+use super::yaml::open_bracket;
 use crate::diagnostic::{Code, Diagnostic};
 use crate::source::limits::Limit;
+use granit_parser::{ErrorKind, ScanError};
 
 /// The YAML standard's limit for keys without a `?`.
 const LONGEST_KEY: usize = 1_024;
+
+const CORRECT_YAML: &str = "correct the YAML syntax at the marked position";
 
 pub(crate) struct SyntaxError {
     pub message: String,
@@ -14,9 +18,9 @@ pub(crate) struct SyntaxError {
     pub help: String,
     /// The text may be valid, but exceeds a limit.
     pub is_limit: bool,
+    /// The change after which the parser would go on.
+    pub(super) respelling: Option<Respelling>,
 }
-
-const ESCAPE: &str = "invalid Unicode character escape";
 
 impl SyntaxError {
     fn new(message: impl Into<String>, offset: usize, help: &str) -> Self {
@@ -25,6 +29,7 @@ impl SyntaxError {
             labels: vec![(offset, "")],
             help: help.to_owned(),
             is_limit: false,
+            respelling: None,
         }
     }
 
@@ -42,8 +47,11 @@ impl SyntaxError {
     pub fn json(text: &str, error: &serde_json::Error) -> Self {
         let words = error.to_string();
         let place = offset(text, error.line(), error.column());
-        if let Some(known) = Self::in_any_language("JSON", text, &words, place) {
-            return known;
+        if let Some(limit) = Limit::of_error(&words) {
+            return Self::limit("JSON", limit, place);
+        }
+        if let Some(conflict) = Self::merge_conflict(text) {
+            return conflict;
         }
         let (what, help) = match text[place..].chars().next() {
             _ if error.is_eof() => (
@@ -62,10 +70,7 @@ impl SyntaxError {
         Self::new(format!("this is not JSON: {what}"), place, help)
     }
 
-    fn in_any_language(language: &str, text: &str, words: &str, place: usize) -> Option<Self> {
-        if let Some(limit) = Limit::of_error(words) {
-            return Some(Self::limit(language, limit, place));
-        }
+    fn merge_conflict(text: &str) -> Option<Self> {
         let help = "keep one side and remove the markers";
         Some(Self::new(
             "this file has an unresolved merge conflict",
@@ -74,78 +79,154 @@ impl SyntaxError {
         ))
     }
 
-    pub fn yaml(text: &str, error: &serde_yaml::Error) -> Self {
-        let (line, column) = error
-            .location()
-            .map_or((1, 1), |place| (place.line(), place.column()));
-        let words = error.to_string();
-        let place = offset(text, line, column);
-        if let Some(known) = Self::in_any_language("YAML", text, &words, place) {
-            return known;
+    pub fn yaml(text: &str, error: &ScanError) -> Self {
+        let offset = error.marker().byte_offset().unwrap_or_default();
+        let (kind, place) = (error.kind(), offset.min(text.trim_end().len()));
+        if matches!(kind, ErrorKind::RecursionLimitExceeded) {
+            return Self::limit("YAML", Limit::Depth, place);
         }
-        if words.contains("more than one document") {
-            let separator = text.rfind("\n---").map_or(0, |offset| offset + 1);
-            let help = "remove the separator, or save each document as its own file";
-            return Self::new("this file has several YAML documents", separator, help);
+        let explained = Self::merge_conflict(text)
+            .or_else(|| Self::long_key(text, place))
+            .or_else(|| Self::unquoted(text, kind, place))
+            .or_else(|| Self::unclosed(text, kind, place))
+            .unwrap_or_else(|| Self::by_kind(text, kind, place));
+        Self {
+            respelling: Respelling::of(text, kind, offset),
+            ..explained
         }
-        if is_long_key(text, place) {
-            return Self {
-                message: "this is not YAML: a key has more than 1,024 characters".to_owned(),
-                labels: vec![(place, "it ends here")],
-                is_limit: false,
-                help: "shorten the key, or write `? ` before it and the `:` on the next line, or \
-                       save the document as JSON"
-                    .to_owned(),
-            };
-        }
-        if let Some(what) = unquoted(text, place, &words) {
-            return Self::new(
-                format!("this is not YAML: {what}"),
-                place,
-                "put the whole value between double quotes",
-            );
-        }
-        let opened = opened(text, &words);
-        let first = text[place..].chars().next().unwrap_or_default();
-        let (what, help) = match () {
-            () if opened.is_some() => (
-                None,
-                "add the closing bracket or quote, or correct the YAML between the two marks",
+    }
+
+    fn not_yaml(what: &str, offset: usize, help: &str) -> Self {
+        Self::new(format!("this is not YAML: {what}"), offset, help)
+    }
+
+    pub fn second_document(text: &str, offset: usize) -> Self {
+        let help = "remove the separator, or save each document as its own file";
+        Self::merge_conflict(text)
+            .unwrap_or_else(|| Self::new("this file has several YAML documents", offset, help))
+    }
+
+    pub fn collection_as_key(text: &str, offset: usize) -> Self {
+        let help = "quote the key if it contains braces or brackets";
+        Self::merge_conflict(text)
+            .unwrap_or_else(|| Self::not_yaml("a key must be one value", offset, help))
+    }
+
+    pub fn merge(offset: usize) -> Self {
+        let help = "give it an alias of an object, such as `<<: *defaults`";
+        Self::not_yaml("`<<` takes an object or a list of objects", offset, help)
+    }
+
+    pub fn mistagged(offset: usize) -> Self {
+        let help = "correct the value, or remove the tag";
+        Self::not_yaml("a value does not have the type of its tag", offset, help)
+    }
+
+    fn long_key(text: &str, place: usize) -> Option<Self> {
+        let help = "shorten the key, or write `? ` before it and the `:` on the next line, or \
+                    save the document as JSON";
+        // The parser marks the start of a key that a block mapping needs, and the end of any other.
+        let colon = place + text[place..].lines().next()?.find(':')?;
+        is_long_key(text, colon).then(|| Self {
+            labels: vec![(colon, "it ends here")],
+            ..Self::not_yaml("a key has more than 1,024 characters", colon, help)
+        })
+    }
+
+    /// A path template or a pattern without quotes.
+    fn unquoted(text: &str, kind: &ErrorKind, place: usize) -> Option<Self> {
+        let (before, after) = text.split_at(place);
+        let opens = after.starts_with('{') && before.ends_with(['/', '.', '_', '-']);
+        let closes = before.ends_with('}') && after.starts_with('/');
+        let (what, place) = match (kind, after.as_bytes()) {
+            _ if opens || closes => ("the braces in this value are read as an object", place),
+            (ErrorKind::UnknownAnchor, [b'*', first, ..]) if first.is_ascii_alphanumeric() => {
+                return None;
+            }
+            (ErrorKind::UnknownAnchor | ErrorKind::MissingAnchorOrAliasName, [b'*', ..]) => (
+                "a value that begins with `*` is read as an alias",
+                place + 1,
             ),
-            () if words.contains("cannot start any token") => match first {
-                '\t' => (None, "YAML is indented with spaces; replace tabs by spaces"),
-                '`' => (
-                    Some("a value begins with a backtick"),
-                    "put the value between quotes; is this file an OpenAPI document?",
-                ),
-                _ => (
-                    None,
-                    "quote the value: an unquoted value cannot begin with this character",
-                ),
-            },
-            () if words.contains(ESCAPE) && surrogates::is_half(&text[place..]) => (
-                Some("this escape is half of a character"),
+            _ => return None,
+        };
+        let help = "put the whole value between double quotes";
+        Some(Self::not_yaml(what, place, help))
+    }
+
+    /// The parser gives up long after a missing bracket or quote, so this marks both places.
+    fn unclosed(text: &str, kind: &ErrorKind, place: usize) -> Option<Self> {
+        let (start, end) = match kind {
+            ErrorKind::UnclosedQuotedScalar | ErrorKind::UnclosedFlowCollection { .. } => {
+                (place, Some(text.trim_end().len()))
+            }
+            ErrorKind::MismatchedFlowCollectionEnd { .. } => (place, None),
+            ErrorKind::ExpectedFlowMappingSeparator | ErrorKind::ExpectedFlowSequenceSeparator => {
+                (open_bracket(text, place)?, Some(place))
+            }
+            // The key before the colon was meant to be outside.
+            ErrorKind::InvalidColonPlacement => {
+                let line = text[..place].rsplit('\n').next()?.trim_start();
+                (open_bracket(text, place)?, Some(place - line.len()))
+            }
+            _ => return None,
+        };
+        let what = match text.as_bytes().get(start)? {
+            b'{' => "did not find expected ',' or '}'",
+            b'[' => "did not find expected ',' or ']'",
+            _ => "found unexpected end of stream",
+        };
+        let help = "add the closing bracket or quote, or correct the YAML between the two marks";
+        let mut labels = vec![(start, "opened here")];
+        labels.extend(end.map(|end| (end, "still open here")));
+        Some(Self {
+            labels,
+            ..Self::not_yaml(what, start, help)
+        })
+    }
+
+    fn by_kind(text: &str, kind: &ErrorKind, mut place: usize) -> Self {
+        let words = kind.to_string();
+        // Such as "while parsing a block mapping, did not find expected key".
+        let problem = words
+            .strip_prefix("while ")
+            .and_then(|rest| rest.split_once(", "));
+        let problem = problem.map_or(&*words, |(_, problem)| problem);
+        let (what, help) = match kind {
+            _ if is_about_a_tab(kind) => {
+                place = text[..place].trim_end_matches('\t').len();
+                (
+                    "a line is indented with a tab",
+                    "YAML is indented with spaces; replace tabs by spaces",
+                )
+            }
+            ErrorKind::UnexpectedCharacter { character: '`', .. } => (
+                "a value begins with a backtick",
+                "put the value between quotes; is this file an OpenAPI document?",
+            ),
+            ErrorKind::UnexpectedCharacter { character, .. } if !character.is_ascii_graphic() => (
+                "control characters are not allowed",
+                "remove the character, or write it as an escape between double quotes",
+            ),
+            ErrorKind::UnexpectedCharacter { .. } => (
+                "found character that cannot start any token",
+                "quote the value: an unquoted value cannot begin with this character",
+            ),
+            ErrorKind::MissingLowSurrogate
+            | ErrorKind::InvalidLowSurrogate
+            | ErrorKind::UnpairedLowSurrogate => (
+                "this string has the escape of half of a character",
                 "write the character itself, or the escapes of both halves",
             ),
-            () if words.contains("mapping values are not allowed") => (
-                None,
+            ErrorKind::MappingValueNotAllowed => (
+                problem,
                 "a key has a value or entries, not both: quote a value that contains `: `, and in a mapping \
                  move a resource's path to `at:` below its name",
             ),
-            () => (None, "correct the YAML syntax at the marked position"),
+            ErrorKind::ExpectedNodeContent => ("expected a value", CORRECT_YAML),
+            ErrorKind::SimpleKeyExpected => ("could not find expected ':'", CORRECT_YAML),
+            _ => (problem, CORRECT_YAML),
         };
-        let what = what.unwrap_or_else(|| without_place(&words));
-        let what = what.replace("did not find expected node content", "expected a value");
-        Self {
-            message: format!("this is not YAML: {what}"),
-            labels: match opened {
-                // The parser gives up long after the mistake.
-                Some(start) => vec![(start, "opened here"), (place, "still open here")],
-                None => vec![(place, "")],
-            },
-            help: help.to_owned(),
-            is_limit: false,
-        }
+        Self::not_yaml(what, place, help)
     }
 
     pub fn into_diagnostic(self, file: usize) -> Diagnostic {
@@ -156,23 +237,6 @@ impl SyntaxError {
                 error.at_bytes(file, offset..offset, text)
             })
     }
-
-    /// Whether the text may be YAML but for escapes that only JSON has.
-    pub fn is_of_an_escape(&self) -> bool {
-        self.message.contains(ESCAPE) || self.message.contains("half of a character")
-    }
-}
-
-/// The cause, if the parser stopped at a path template or a pattern without quotes.
-fn unquoted(text: &str, place: usize, words: &str) -> Option<&'static str> {
-    let (before, after) = text.split_at(place);
-    let opens = after.starts_with('{') && before.ends_with(['/', '.', '_', '-']);
-    if opens || before.ends_with('}') && after.starts_with('/') {
-        return Some("the braces in this value are read as an object");
-    }
-    words
-        .contains("while scanning an alias")
-        .then_some("a value that begins with `*` is read as an alias")
 }
 
 /// Whether the colon at `place` ends a key that is too long to be one.
@@ -204,19 +268,6 @@ fn is_too_long(key: &str) -> bool {
 
 fn without_place(message: &str) -> &str {
     message.split(" at line ").next().unwrap_or(message)
-}
-
-/// The offset of the bracket or quote that the parser found unclosed.
-fn opened(text: &str, words: &str) -> Option<usize> {
-    let (_, context) = words.split_once(", while ")?;
-    let (what, place) = context.split_once(" at line ")?;
-    let (line, column) = place.split_once(" column ")?;
-    let closes = ["parsing a flow", "scanning a quoted"];
-    closes
-        .iter()
-        .any(|start| what.starts_with(start))
-        .then_some(())?;
-    Some(offset(text, line.parse().ok()?, column.parse().ok()?))
 }
 
 /// The byte offset of a 1-based line and column, at most the end of the text.
@@ -255,7 +306,7 @@ mod tests {
             (format!("a: {{{key}: 1}}\n"), "more than 1,024", "`? `"),
             ("`gen` does\n".to_owned(), "a backtick", "quotes"),
             ("a: @b\n".to_owned(), "cannot start", "quote the value"),
-            ("a:\n\tb: 1\n".to_owned(), "cannot start", "tabs"),
+            ("a:\n\tb: 1\n".to_owned(), "with a tab", "tabs"),
             (
                 "a: \"\\ud83c\"\n".to_owned(),
                 "half of a character",
@@ -267,15 +318,5 @@ mod tests {
             assert!(told.contains(message), "{message}: {told}");
             assert!(helped.contains(help), "{help}: {helped}");
         }
-    }
-
-    #[test]
-    fn characters_in_two_escapes_are_read() {
-        let sources = Sources::default();
-        let text = "a: \"\\ud83c\\udf55\"\n";
-        let file = sources.add(Path::new("a.yaml"), text.to_owned());
-        let file = sources.file(file.expect("YAML"));
-        let value = file.tree.get("a").and_then(|value| value.as_str());
-        assert_eq!(value, Some("\u{1f355}"));
     }
 }

@@ -1,7 +1,7 @@
 //! Converts JSON with comments, trailing commas and pasted Unicode spaces into standard JSON.
 
 use super::spaces::is_unusual;
-use saphyr_parser::{Event, Parser, ScalarStyle};
+use granit_parser::ScalarStyle;
 
 /// The text with all of these replaced by spaces, so that lines and columns stay.
 pub fn to_json(text: &str) -> String {
@@ -51,10 +51,10 @@ fn comment_length(text: &str) -> Option<usize> {
 
 /// Whether a YAML parser would take a comment or a stray quote for part of a key or a value.
 pub fn is_misread_as_yaml(text: &str) -> bool {
-    Parser::new_from_str(text)
+    super::yaml::events(text)
         .map_while(Result::ok)
         .any(|(event, _)| {
-            let Event::Scalar(plain, ScalarStyle::Plain, ..) = event else {
+            let Some((plain, ScalarStyle::Plain { .. })) = event.scalar() else {
                 return false;
             };
             let has_comment = plain
