@@ -3,6 +3,7 @@
 //! | Written | Read as |
 //! | --- | --- |
 //! | `a: "b"# c` | `a: "b" # c` |
+//! | `*a: b` | `*a : b` |
 //! | `[+, -]` | `[+, '-']` |
 //! | `\|` or `>` below its key, and not indented | The same, indented |
 //! | Tabs that indent a line inside brackets | A space |
@@ -26,12 +27,25 @@ impl Respelling {
             (ErrorKind::PlainScalarStartsWithDashFlowIndicator, b'-') => "'-'",
             (ErrorKind::SimpleKeyExpected, b'|') => " |",
             (ErrorKind::SimpleKeyExpected, b'>') => " >",
+            (ErrorKind::UnknownAnchor | ErrorKind::SimpleKeyExpected, b'*') => {
+                return Self::of_alias_as_key(text, offset + 1);
+            }
             _ if is_about_a_tab(error) => return Self::of_tabs(text, offset),
             _ => return None,
         };
         Some(Self {
             bytes: offset..offset + 1,
             replacement,
+        })
+    }
+
+    /// In YAML 1.2, the colon would belong to the name that begins at `start`.
+    fn of_alias_as_key(text: &str, start: usize) -> Option<Self> {
+        let is_in_name = |c: char| c.is_ascii_alphanumeric() || matches!(c, '-' | '_');
+        let end = text.len() - text[start..].trim_start_matches(is_in_name).len();
+        (end > start && text[end..].starts_with(':')).then_some(Self {
+            bytes: end..end,
+            replacement: " ",
         })
     }
 

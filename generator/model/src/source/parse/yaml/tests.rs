@@ -102,8 +102,9 @@ fn what_only_libyaml_allows_is_read() {
         "a: [+, -]\nb: {c: -, d: [-,-]}\n",
         "a:\n  b:\n  |\n   c\n  d:\n  >\n    e\n",
         "a: [\n  b\n]\nc: 'd\ne'\n",
-        "a: [\n\t\tb,\n\tc\n\td\n\t]\ne:\n- {\n\tf: 1}\n",
+        "a: [\n\t\tb,\n\t'c'\n\t]\ne:\n- {\n\tf: 1}\n",
         "a: 'b'\u{2028}\n",
+        "a: &b c\n*b: d\ne:\n  f: 1\n  *b:\n    g: 2\n",
         "a: |\n  no line feed",
         "a:\n  b: |\n    c\u{85}  d: 'e\u{2028}f'\n",
     ] {
