@@ -59,7 +59,6 @@ rust_checks() {
   done
 }
 
-# They spend their time in Terraform and Python, so an optimised `gen` hardly helps.
 script_checks() {
   check "--fix on three invented APIs" scripts/check/fixed-styles 1-3
   check "states after a growth" scripts/check/grown-states tests/growth/*
@@ -108,7 +107,10 @@ growth() {
 }
 
 part_upgrades() {
-  needs corpus programs optimised_build || return
+  needs programs || return
+  # They spend their time in Terraform and Python, so an optimised `gen` hardly helps.
+  if needs linted_tests; then check "the scenarios, beside the last release's traces" scripts/check/upgrade; fi
+  needs corpus optimised_build || return
   check "real documents under the last release's locks" scripts/check/released-locks "$CORPUS"/labelled/*.json.gz
   check "real documents that grow" growth
   check "real documents with other names" scripts/check/grown-documents --kind parameters --kind names --seeds 742
