@@ -83,60 +83,60 @@ fn kill_while_writing(mut child: Child, around: &Path, later: Duration) {
 }
 
 #[test]
-#[ignore = "slow"]
-fn a_killed_run_leaves_no_new_folder_or_a_whole_one() {
+fn a_killed_run_leaves_each_file_old_or_new() {
     let place = tempfile::tempdir().expect("a folder");
     let out = place.path().join("crate");
     finish(start(&out, &[]), 0);
     let new = files(&out);
-    for step in 0..8 {
-        std::fs::remove_dir_all(&out).expect("removed");
-        let later = Duration::from_micros(step * 700);
-        kill_while_writing(start(&out, &[]), place.path(), later);
-        if out.exists() {
-            assert_eq!(files(&out), new, "after {later:?}");
+    // What is written once belongs to the user then, and stays as it is.
+    let old: BTreeMap<_, _> = new
+        .iter()
+        .map(|(path, text)| match is_replaced(path, text) {
+            true => (path.clone(), format!("{text}\n# old\n")),
+            false => (path.clone(), text.clone()),
+        })
+        .collect();
+    for step in 0..12 {
+        for (path, text) in &old {
+            std::fs::write(path, text).expect("written");
         }
-        finish(start(&out, &[]), 0);
-        assert_eq!(files(&out), new);
+        let later = Duration::from_micros(step * 500);
+        kill_while_writing(start(&out, &[]), &out, later);
+        let found = files(&out);
+        assert!(found.keys().eq(new.keys()), "after {later:?}");
+        for (path, text) in found {
+            assert!(
+                text == old[&path] || text == new[&path],
+                "{} after {later:?}",
+                path.display()
+            );
+        }
     }
+    finish(start(&out, &[]), 0);
+    assert_eq!(files(&out), new);
+    finish(start(&out, &["--check"]), 0);
 }
 
 mod exhaustive {
     use super::*;
 
     #[test]
-    fn a_killed_run_leaves_each_file_old_or_new() {
+    #[ignore = "slow"]
+    fn a_killed_run_leaves_no_new_folder_or_a_whole_one() {
         let place = tempfile::tempdir().expect("a folder");
         let out = place.path().join("crate");
         finish(start(&out, &[]), 0);
         let new = files(&out);
-        // What is written once belongs to the user then, and stays as it is.
-        let old: BTreeMap<_, _> = new
-            .iter()
-            .map(|(path, text)| match is_replaced(path, text) {
-                true => (path.clone(), format!("{text}\n# old\n")),
-                false => (path.clone(), text.clone()),
-            })
-            .collect();
-        for step in 0..12 {
-            for (path, text) in &old {
-                std::fs::write(path, text).expect("written");
+        for step in 0..8 {
+            std::fs::remove_dir_all(&out).expect("removed");
+            let later = Duration::from_micros(step * 700);
+            kill_while_writing(start(&out, &[]), place.path(), later);
+            if out.exists() {
+                assert_eq!(files(&out), new, "after {later:?}");
             }
-            let later = Duration::from_micros(step * 500);
-            kill_while_writing(start(&out, &[]), &out, later);
-            let found = files(&out);
-            assert!(found.keys().eq(new.keys()), "after {later:?}");
-            for (path, text) in found {
-                assert!(
-                    text == old[&path] || text == new[&path],
-                    "{} after {later:?}",
-                    path.display()
-                );
-            }
+            finish(start(&out, &[]), 0);
+            assert_eq!(files(&out), new);
         }
-        finish(start(&out, &[]), 0);
-        assert_eq!(files(&out), new);
-        finish(start(&out, &["--check"]), 0);
     }
 
     #[test]

@@ -218,21 +218,13 @@ fn a_cleanup_deletes_an_object_whose_id_the_search_has_not_yet_proven() {
 }
 
 #[test]
-#[ignore = "slow"]
-fn a_cleanup_deletes_everything_after_a_kill_at_each_early_request() {
-    std::thread::scope(|scope| {
-        for is_carried_out in [false, true] {
-            scope.spawn(move || {
-                for count in 1..=30 {
-                    let kill = Some((Moment::Request(count), is_carried_out));
-                    let mut trial = Trial::start(harmless(), kill);
-                    trial.kill();
-                    assert_eq!(trial.clean_up(), Ok([].into()), "{kill:?}");
-                    assert_eq!(trial.world().harm, None, "{kill:?}");
-                }
-            });
-        }
-    });
+fn a_cleanup_deletes_an_object_whose_update_was_being_searched() {
+    let mut trial = Trial::start(harmless(), Some((Moment::FirstUpdate, true)));
+    trial.kill();
+    let journal = trial.project.read("gen-live-journal.json");
+    assert!(journal.is_some() && !trial.world().own_objects().is_empty());
+    trial.clean_up().unwrap();
+    assert_eq!(trial.world().harm, None);
 }
 
 #[test]
@@ -267,12 +259,20 @@ mod exhaustive {
     }
 
     #[test]
-    fn a_cleanup_deletes_an_object_whose_update_was_being_searched() {
-        let mut trial = Trial::start(harmless(), Some((Moment::FirstUpdate, true)));
-        trial.kill();
-        let journal = trial.project.read("gen-live-journal.json");
-        assert!(journal.is_some() && !trial.world().own_objects().is_empty());
-        trial.clean_up().unwrap();
-        assert_eq!(trial.world().harm, None);
+    #[ignore = "slow"]
+    fn a_cleanup_deletes_everything_after_a_kill_at_each_early_request() {
+        std::thread::scope(|scope| {
+            for is_carried_out in [false, true] {
+                scope.spawn(move || {
+                    for count in 1..=30 {
+                        let kill = Some((Moment::Request(count), is_carried_out));
+                        let mut trial = Trial::start(harmless(), kill);
+                        trial.kill();
+                        assert_eq!(trial.clean_up(), Ok([].into()), "{kill:?}");
+                        assert_eq!(trial.world().harm, None, "{kill:?}");
+                    }
+                });
+            }
+        });
     }
 }
