@@ -91,6 +91,13 @@ fn a_new_update_takes_the_id_by_which_the_read_has_worked() {
     for (entry, created) in sources {
         let api = zones(created, 422);
         let project = Project::new(ZONES, &api.url, &[]);
+        if entry.contains("/created") {
+            let schema = json!({"type": "object", "properties": {"created": {"type": "string"}}});
+            project.edit_document(|document| {
+                let response = &mut document["paths"]["/zones"]["post"]["responses"]["200"];
+                response["content"]["application/json"]["schema"] = schema;
+            });
+        }
         project.write(
             "mapping.yaml",
             &format!("version: 7\nresources:\n  zone: {entry}\n"),

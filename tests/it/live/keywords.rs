@@ -5,7 +5,7 @@ use super::shop::Shop;
 use super::updates::shop;
 use super::upserts::{created_by, fill, harmless_run};
 use super::{printed, sound};
-use serde_json::json;
+use serde_json::{Value as Json, json};
 
 const ROLE: &str = "role: {type: string, enum: [parent, child], nullable: true}";
 const GIVEN_ROLE: &str = "resources: {shop_shelf: {create: {role: parent}}}";
@@ -35,9 +35,14 @@ fn no_create_has_a_taken_keyword_inside_a_collection() {
     ] {
         for required in [&["targets"][..], &[]] {
             let shop = shop(&format!("targets: {{type: {schema}}}"), false, |call| {
-                let is_taken = call.body["targets"].to_string().contains("mail");
-                match call.objects.get_mut("/shelves/0") {
-                    Some(theirs) if is_taken && call.method == "POST" => {
+                let sent = call.body["targets"].to_string();
+                let shares_keyword = |shelf: &&mut Json| {
+                    let stored = shelf["targets"].to_string();
+                    let mut keywords = ["mail", "sms", "chat", "fax"].into_iter();
+                    keywords.any(|keyword| sent.contains(keyword) && stored.contains(keyword))
+                };
+                match call.objects.values_mut().find(shares_keyword) {
+                    Some(theirs) if call.method == "POST" => {
                         theirs["name"] = call.body["name"].clone();
                         (201, theirs.clone())
                     }

@@ -6,7 +6,7 @@
 //! | `routes = {key = {type = "mail"}}` | `routes.type` | `mail` |
 //! | `kinds = ["mail"]` | `kinds` | `mail` |
 //!
-//! A made-up collection mostly has one element, so only the first is read and replaced. The guard compares them all.
+//! The guard compares all elements. A list that gets another keyword keeps only its first, since any other may be taken too.
 
 use super::{DEEPEST, arguments, choices, is_argument};
 use crate::body;
@@ -97,7 +97,10 @@ fn first_element<'j>(kind: &Kind, value: &'j mut Json) -> Option<&'j mut Json> {
         return Some(value);
     };
     let first = match value {
-        Json::Array(elements) => elements.first_mut(),
+        Json::Array(elements) => {
+            elements.truncate(1);
+            elements.first_mut()
+        }
         Json::Object(entries) => entries.values_mut().next(),
         _ => None,
     };
