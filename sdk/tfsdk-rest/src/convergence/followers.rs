@@ -52,6 +52,16 @@ impl<'a> Followers<'a> {
         followers.map(|attribute| attribute.name)
     }
 
+    /// The unconfigured top-level arguments whose setting changes under its other name.
+    pub(crate) fn aliases(&self) -> impl Iterator<Item = &'static str> {
+        self.attributes
+            .iter()
+            .filter(|attribute| {
+                member(self.config, attribute.name).is_null() && self.has_changed_alias(attribute)
+            })
+            .map(|attribute| attribute.name)
+    }
+
     fn is_follower(&self, attribute: &Attribute) -> bool {
         let is_unconfigured =
             attribute.is_argument() && member(self.config, attribute.name).is_null();

@@ -41,6 +41,24 @@ pub(crate) fn note(
     });
 }
 
+/// The addresses at which `memory` has the sent values of the object with the state `prior`.
+pub(crate) fn addresses(
+    attributes: &'static [Attribute],
+    memory: &Memory,
+    prior: &Value,
+) -> BTreeSet<String> {
+    let mut addresses = BTreeSet::new();
+    if memory.has_anywhere(Fact::Unshown) {
+        Traversal::new(attributes, [prior]).inspect(prior, |place, _, _| {
+            if recorded(memory, place).is_some() {
+                addresses.insert(place.address());
+            }
+            descend_if(memory.covers(&place.key))
+        });
+    }
+    addresses
+}
+
 /// The state `prior` with each value that `decision` clears although the state lacks it, except for secrets.
 pub(crate) fn with_removed(decision: &Decision, memory: &Memory, prior: &Value) -> Value {
     let mut held = prior.clone();

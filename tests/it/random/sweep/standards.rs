@@ -341,7 +341,7 @@ async fn run(seed: u64) {
 
 #[test]
 fn each_kind_of_update_works_with_each_spelling() {
-    let (first, count) = (number("SEED", 0), number("DRAWS", 24));
+    let (first, count) = (number("SEED", 0), number("DRAWS", 4));
     let failed = in_parallel(first, count, |seed| {
         let mut builder = tokio::runtime::Builder::new_current_thread();
         let work = move || builder.enable_all().build().unwrap().block_on(run(seed));

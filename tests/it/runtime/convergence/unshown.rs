@@ -78,8 +78,10 @@ async fn a_removed_member_is_cleared_beside_a_configured_one() {
         let rules = rules(notes);
         let rules = json!({"db": rules[0], "ssh": rules[1], "web": rules[2]});
         api.apply(&json!({"name": "a", "rules": rules})).await;
-        assert_eq!(api.first()["rules"], rules);
     }
+    let stored = &api.first()["rules"];
+    let notes = ["db", "ssh", "web"].map(|name| &stored[name]["note"]);
+    assert_eq!(json!(notes), json!(["", null, "on"]));
 }
 
 /// Writes the rules of the widget one by one.

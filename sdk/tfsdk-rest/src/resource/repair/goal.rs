@@ -82,6 +82,10 @@ impl Goal {
         has_lowered_flag |= replace_lowered_by(Value::Null, &mut restored);
         // A derived value that the server has emptied gets its old value.
         derived.restore_blanked(&mut restored);
+        // An alias is emptied together with its other name, and its old value would undo that removal.
+        for name in derived.aliases() {
+            put(&mut restored, name, member(&target, name).clone());
+        }
 
         let has_lost_servers_value = restored != target;
         if is_as_planned && is_refresh_as_planned && !has_lost_servers_value {

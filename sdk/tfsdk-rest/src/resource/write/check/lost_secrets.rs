@@ -6,6 +6,7 @@
 //! PUT /relays/1  {"name": "post"}                        not sent: it may erase `api_key`
 //! ```
 
+use crate::convergence::unshown;
 use crate::declaration::{Attribute, Body, Operation};
 use crate::failure::{Failure, Observation, Stop, Trait};
 use crate::resource::RestResource;
@@ -57,11 +58,13 @@ impl History {
         if prior.is_null() && !is_first_write {
             prior.clone_from(write.decision.content().plan);
         }
+        // Requests have the values that the memory knows, and no other element has had one.
+        let known = unshown::addresses(declaration.attributes, &record.memory, &prior);
         Self {
             prior,
             origin,
             unset: record.left_out,
-            unconfirmed: record.unconfirmed,
+            unconfirmed: &record.unconfirmed - &known,
         }
     }
 
