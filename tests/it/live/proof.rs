@@ -171,12 +171,10 @@ fn a_removal_is_also_tried_on_an_object_that_was_created_with_the_value() {
     });
     shop.project.write("mapping.yaml", "version: 4");
     let van = van(&shop, "", 1);
-    assert!(
-        failure(&van, "remove")["suggestion"]
-            .to_string()
-            .contains("weight: {default: 100, clear: reset}"),
-        "{van}"
-    );
+    let suggestion = failure(&van, "remove")["suggestion"].to_string();
+    for line in ["weight: {default: 100}", "weight: {clear: reset}"] {
+        assert!(suggestion.contains(line), "{van}");
+    }
 }
 
 #[test]
