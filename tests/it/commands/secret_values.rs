@@ -79,5 +79,8 @@ fn the_changelog_has_none() {
     project.text("provider --out out --sdk 1");
     let changelog = project.read("out/CHANGELOG.md");
     assert_no_secret("the changelog", &changelog);
-    assert_has(&changelog, &["`a_enum` is validated more", "new-constant"]);
+    assert_has(
+        &changelog,
+        &["one constant, which is not shown", "new-constant"],
+    );
 }

@@ -7,9 +7,9 @@ pub use stated::{ExampleArguments, example_arguments};
 
 use super::example::{self, named};
 use super::sample::{self, Member, Sample};
-use super::variables::Variables;
+use super::variables::{Variables, is_known_only_to_user};
 use super::{choice, literals, stand_in, variant};
-use crate::model::reference::{self, Parents, Subject, Target};
+use crate::model::reference::{Parents, Subject, Target};
 use crate::model::{self, Attribute, AttributeMap, Attributes, Fact, Kind, Presence, Validator};
 use crate::naming;
 use crate::view::name::without_prefix;
@@ -487,18 +487,4 @@ impl Configuration<'_> {
 fn needs_several(attribute: &Attribute) -> bool {
     let mut all = attribute.validators.iter();
     all.any(|one| matches!(one, Validator::SizeAtLeast(2..)))
-}
-
-/// Secrets, and the ids and parents that exist before the example does.
-fn is_known_only_to_user(name: &str, noun: &str, attribute: &Attribute, is_own_key: bool) -> bool {
-    let is_documented =
-        attribute.kind == Kind::String && literals::is_documented_key(name, attribute);
-    let is_own_id = attribute.kind == Kind::String && literals::is_key_of(name, noun);
-    let is_chosen = is_own_key && (name == "id" || is_own_id || is_documented);
-    let facts = [Fact::FillsParent, Fact::PathParameter, Fact::FillsId];
-    let is_in_path = facts.into_iter().any(|fact| attribute.is(fact));
-    attribute.sensitive
-        || attribute.write_only
-        || reference::is_id(name, attribute) && !is_chosen
-        || is_in_path && !is_own_key
 }

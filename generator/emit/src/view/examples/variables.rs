@@ -1,7 +1,8 @@
 //! The input variables of an example: ids, secrets and other values that only its user knows.
 
 use super::hcl::{assignments, block, quoted};
-use crate::model::{Attribute, Kind};
+use super::literals;
+use crate::model::{Attribute, Fact, Kind, reference};
 use std::collections::BTreeMap;
 
 /// Terraform refuses variables of these names.
@@ -27,7 +28,7 @@ impl Variables {
             type_of(&attribute.kind),
             attribute.sensitive
                 || attribute.write_only
-                || attribute.kind == Kind::String && super::literals::is_credential(name),
+                || attribute.kind == Kind::String && literals::is_credential(name),
         );
         let is_vague = RESERVED.contains(&name)
             || ["id", "ids", "key", "name", "type", "value"].contains(&name);
@@ -68,4 +69,22 @@ fn type_of(kind: &Kind) -> String {
         Kind::Map(element) => format!("map({})", of_element(element)),
         Kind::Json | Kind::Dynamic | Kind::Object(_) => "any".to_owned(),
     }
+}
+
+/// Secrets, and the ids and parents that exist before the example does.
+pub fn is_known_only_to_user(
+    name: &str,
+    noun: &str,
+    attribute: &Attribute,
+    is_own_key: bool,
+) -> bool {
+    let is_documented =
+        attribute.kind == Kind::String && literals::is_documented_key(name, attribute);
+    let is_own_id = attribute.kind == Kind::String && literals::is_key_of(name, noun);
+    let is_chosen = is_own_key && (name == "id" || is_own_id || is_documented);
+    let facts = [Fact::FillsParent, Fact::PathParameter, Fact::FillsId];
+    let is_in_path = facts.into_iter().any(|fact| attribute.is(fact));
+    attribute.hides_value()
+        || reference::is_id(name, attribute) && !is_chosen
+        || is_in_path && !is_own_key
 }

@@ -3,7 +3,7 @@
 //!
 //! With `login: {sensitive: true}`, `login.user` loses its `example: ann`. An `example` of the mapping stays.
 
-use crate::mapping::keys::SettingsKey;
+use crate::lower::decided::{self, Aspect};
 use crate::model::{Attribute, Attributes};
 
 pub fn remove(attributes: &mut Attributes) {
@@ -52,5 +52,5 @@ fn shows_secret(attribute: &Attribute, is_in_secret: bool) -> bool {
 }
 
 fn has_documented_example(attribute: &Attribute) -> bool {
-    attribute.example.is_some() && !attribute.has_mapped(SettingsKey::Example)
+    attribute.example.is_some() && !decided::on_attribute(attribute, Aspect::Example)
 }
