@@ -1,6 +1,6 @@
 //! Gives a YAML scalar its type, by the core schema of YAML 1.2.
 //!
-//! `~`, `True`, `0o7`, `0b1` and `1e3` are null, a boolean and numbers. `yes`, `010`, `1_000` and `2020-01-01` are strings.
+//! `~`, `True`, `0o7`, `0b1` and `1e3` are null, a boolean and numbers. `yes`, `010`, `1_000` and dates are strings.
 
 use super::build::Builder;
 use crate::source::Tree;
