@@ -140,6 +140,14 @@ async fn a_404_that_quotes_an_id_is_reported_at_its_argument() {
 }
 
 #[tokio::test]
+async fn a_plain_message_is_reported_at_the_argument_that_it_names() {
+    let config = json!({"name": "a", "motto": "b"});
+    let body = json!({"message": "Widget motto contains invalid characters"});
+    let errors = errors(&with_doors(), json!({}), config, 400, body).await;
+    assert_eq!(errors[0].path, "motto");
+}
+
+#[tokio::test]
 async fn a_conflict_without_a_property_is_reported_at_the_key() {
     let text = json!({"type": "string"});
     let document = document("put", json!({"motto": text, "slug": text}));

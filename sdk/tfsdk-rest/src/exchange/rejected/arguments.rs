@@ -377,7 +377,7 @@ fn best_fit<'v>(candidates: &'v [Value], sent: &Json) -> Option<&'v Value> {
     best.next().is_none().then_some(found)
 }
 
-fn scalars(value: &Value) -> Vec<String> {
+pub(super) fn scalars(value: &Value) -> Vec<String> {
     let mut texts = Vec::new();
     value.walk(&mut |_, part| {
         texts.extend(argument(part));

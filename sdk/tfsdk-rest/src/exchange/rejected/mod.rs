@@ -9,12 +9,14 @@
 //! | Question | Module |
 //! | --- | --- |
 //! | Which argument has the server named? | `arguments` |
+//! | Which argument does a plain message concern? | `mentions` |
 //! | Which parent in the request's path may be missing? | `parents` |
 //!
 //! `wire/message/` finds the paths in a response. In `tfsdk`, `proto6/source_lines.rs` cuts each path to what Terraform can
 //! find in the source, and the detail keeps the whole path.
 
 mod arguments;
+mod mentions;
 mod parents;
 #[cfg(test)]
 mod tests;
@@ -58,9 +60,10 @@ impl Exchange<'_> {
         let located = self
             .may_reject_arguments(request, response)
             .then(|| self.refusal_at_arguments(request, response));
-        located
-            .flatten()
-            .unwrap_or_else(|| self.client.refusal(request, response, &self.secrets))
+        located.flatten().unwrap_or_else(|| {
+            let failure = self.client.refusal(request, response, &self.secrets);
+            self.at_mentioned_argument(request, response, failure)
+        })
     }
 
     /// A refresh or a delete has no arguments but ids.
@@ -111,14 +114,8 @@ impl Exchange<'_> {
 
     /// The argument of each of `errors`, among those that `request` has sent.
     fn sent_arguments(&self, request: &Request, errors: &[FieldError]) -> Vec<Option<Found>> {
-        let body = request
-            .body
-            .as_deref()
-            .and_then(response::parse_quietly)
-            .unwrap_or_default();
-        let wraps = request.operation.map_or("", |operation| operation.wraps);
-        let sent = body.pointer(&pointer::of(wraps)).unwrap_or(&Json::Null);
-        let root = Part::root(self.attributes, self.arguments, sent);
+        let sent = sent_json(request);
+        let root = Part::root(self.attributes, self.arguments, &sent);
         let Some(further) = request
             .operation
             .and_then(|operation| self.further_request(operation))
@@ -157,6 +154,18 @@ impl Exchange<'_> {
         let mut further = self.resource?.binding.then.iter();
         further.find(|then| std::ptr::eq(then.operation(), operation))
     }
+}
+
+/// The object in the body of `request`, without its envelope. Null if the body is not JSON.
+fn sent_json(request: &Request) -> Json {
+    let body = request
+        .body
+        .as_deref()
+        .and_then(response::parse_quietly)
+        .unwrap_or_default();
+    let wraps = request.operation.map_or("", |operation| operation.wraps);
+    let sent = body.pointer(&pointer::of(wraps));
+    sent.cloned().unwrap_or_default()
 }
 
 /// Whether the body of `operation` has members of `collection`.

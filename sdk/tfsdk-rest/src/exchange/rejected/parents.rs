@@ -36,6 +36,9 @@ impl Exchange<'_> {
             return gone;
         }
         // The 404 may also be about an object that the body refers to.
+        if gone.attribute().is_some() && !parents.iter().any(is_named) {
+            return gone;
+        }
         let arguments = self
             .attributes
             .iter()
