@@ -105,6 +105,38 @@ async fn a_refused_update_changes_nothing() {
 }
 
 #[tokio::test]
+async fn a_404_that_quotes_a_changed_value_is_not_about_the_object() {
+    for (body, advice) in [
+        (r#"{"message": "No recipe 'r-1234'"}"#, "Correct `note`"),
+        (
+            r#"{"message": "No drink 'Tea'"}"#,
+            "If the object no longer exists",
+        ),
+    ] {
+        let mock = Mock::start(move |call| {
+            if call.line.starts_with("PATCH") {
+                answer(404, body)
+            } else {
+                answer(200, TEA)
+            }
+        })
+        .await;
+        let front = Front::new(&BY_PATCH, &mock).await;
+        let mut config: Vec<(&'static str, Value)> =
+            vec![("stand", "n".into()), ("name", "Tea".into())];
+        let mut stored = config.clone();
+        stored.extend([("id", 7.into()), ("mode", "auto".into())]);
+        let before = front.object(&stored);
+        config.push(("note", "r-1234".into()));
+        stored.push(("note", "r-1234".into()));
+        let response = front.update(&before, &config, front.object(&stored)).await;
+        assert_eq!(response.state, before);
+        let said = text(&response.diagnostics);
+        assert!(said.contains(advice), "{said}");
+    }
+}
+
+#[tokio::test]
 async fn a_change_survives_failed_reading() {
     let mock = Mock::start(|call| match call.line.starts_with("PATCH") {
         true => answer(204, ""),

@@ -157,13 +157,29 @@ async fn send_main(write: Write<'_>) -> Result<Accepted, Failure> {
     forget_outdated_defaults(write);
     Box::pin(read_first::read_first(write)).await?;
     match attempts::send_planned(write).await? {
-        Reply::Gone(failure) => {
-            Err(failure.advise("The object no longer exists. Plan and apply again to recreate it."))
-        }
+        Reply::Gone(failure) => Err(with_not_found_advice(failure)),
         reply => reply
             .accepted_write()
             .map_err(|failure| refusals::with_variant_advice(write, failure)),
     }
+}
+
+/// A 404 may be about the object, or about one that it refers to. It is at an argument only if it quotes a value that
+/// this update changes.
+fn with_not_found_advice(failure: Failure) -> Failure {
+    let advice = match failure.attribute() {
+        Some(path) if failure.status() == Some(404) => {
+            format!(
+                "Correct `{path}` in the configuration, or create the object that it refers to."
+            )
+        }
+        _ => {
+            "If the object no longer exists, plan and apply again to recreate it. Otherwise check \
+              that the objects that it refers to exist."
+                .to_owned()
+        }
+    };
+    failure.advise(&advice)
 }
 
 /// Forgets the remembered defaults that this update makes wrong. If the server once chose the slug `old-name`, that is
