@@ -62,11 +62,14 @@ resources:
         reset: empty
         equality: exact
         deprecated: Say `plot`.
+        alias_of: plot
         reasons:
         - rule: removal.clears
           because: it is empty unless it is configured, so removing it clears it
         - rule: extension
           because: '`x-speakeasy-deprecation-message` specifies it'
+        - rule: sent.alias
+          because: it is deprecated, and its description names `plot`
       pin:
         wire: pin
         kind: string
