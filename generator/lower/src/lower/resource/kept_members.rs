@@ -3,6 +3,8 @@
 //! `default: {}` alone plans an omitted `quotas` as if it were configured, and so removes an imported `quotas.max_size`.
 //! With `clear: reset`, each member is computed, and only its removal resets it.
 
+use crate::lower::decided;
+use crate::mapping::keys::SettingsKey;
 use crate::model::{Attribute, AttributeMap, PlanRule, Presence, Reset};
 
 /// Runs on the final attributes, because the lock and a member's own `clear` may have made it optional alone.
@@ -26,7 +28,7 @@ fn keeps_members(attribute: &Attribute) -> bool {
 }
 
 fn keep(member: &mut Attribute) {
-    let is_stated = member.mapped_keys().any(|key| key == "optional");
+    let is_stated = decided::has_key(member, SettingsKey::Optional);
     if is_stated || !member.is_readable() || member.is_form() {
         return;
     }
