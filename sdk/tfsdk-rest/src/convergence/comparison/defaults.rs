@@ -20,12 +20,18 @@ use crate::value::{aliases, is_zero, member};
 use tfsdk::Value;
 
 impl Comparison<'_> {
-    /// Records the facts about `node`, an attribute of the object `parent`. If the server may choose its value, also
-    /// marks `node` so that the comparison accepts any.
-    pub(super) fn learn_member(&mut self, parent: &Node<'_>, node: &mut Node<'_>) {
+    /// Records the facts about `node`, one of the `attributes` of the object `parent`. If the server may choose its
+    /// value, also marks `node` so that the comparison accepts any.
+    pub(super) fn learn_member(
+        &mut self,
+        attributes: &[Attribute],
+        parent: &Node<'_>,
+        node: &mut Node<'_>,
+    ) {
         self.learn_configured(node);
+        let follows_other_name = is_set_by_other_name(attributes, parent, node);
         // A name that users have given up for the other one is not removed: the server fills it in from now on.
-        if node.expected.is_null() && is_set_by_other_name(parent, node) {
+        if node.expected.is_null() && follows_other_name {
             node.prior = &Value::Null;
         }
         if !node.attribute.returned || node.attribute.write_only {
@@ -34,7 +40,9 @@ impl Comparison<'_> {
         let Some(keys) = &node.keys else {
             return;
         };
-        self.learn_default(parent, node, keys);
+        if !follows_other_name {
+            self.learn_default(parent, node, keys);
+        }
         self.learn_lowered(node, keys);
         if self.is_left_to_server(parent, node, keys) {
             self.learn_chosen(node, keys);
@@ -94,9 +102,7 @@ impl Comparison<'_> {
         let attribute = node.attribute;
         // Only the removal of such an argument can lead back to a default.
         let is_needed = attribute.is_reset() || attribute.presence == Presence::Optional;
-        let default = if is_set_by_other_name(parent, node) {
-            None
-        } else if is_needed && shows_default(parent, node) {
+        let default = if is_needed && shows_default(parent, node) {
             Some(node.stored.clone())
         } else {
             let known = self.memory.value(&keys.old, Fact::Default, node.kind);
@@ -151,11 +157,11 @@ fn leave_to_server(node: &mut Node<'_>) {
 }
 
 /// Whether users configure the setting of `node` only under its other name, as `token_policies` by its alias `policies`.
-fn is_set_by_other_name(parent: &Node<'_>, node: &Node<'_>) -> bool {
+/// The root's `kind` has no members, so `siblings` cannot come from `parent`.
+fn is_set_by_other_name(siblings: &[Attribute], parent: &Node<'_>, node: &Node<'_>) -> bool {
     let is_configured = |other: &Attribute| !member(parent.config, other.name).is_null();
     node.config.is_null()
-        && aliases::other_names(parent.kind.members(), node.attribute, parent.prior)
-            .any(is_configured)
+        && aliases::other_names(siblings, node.attribute, parent.prior).any(is_configured)
 }
 
 /// Whether the write left the argument unset, and the server chose a new value for it.

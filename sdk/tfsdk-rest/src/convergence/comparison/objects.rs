@@ -43,7 +43,7 @@ impl Comparison<'_> {
                 // A write learns from each attribute.
                 child.config = config;
                 child.within.omitted = self.omits(&child);
-                self.learn_member(node, &mut child);
+                self.learn_member(attributes, node, &mut child);
             } else {
                 // `keys` locate a value in the memory, which records how the server has rewritten earlier writes. A
                 // read only looks such facts up, so it drops the keys of a value that has none.

@@ -93,7 +93,7 @@ fn add_dependents(declaration: &'static Resource, decision: &mut Decision) {
 }
 
 /// Makes `decision` send a setting under the name to which users have moved it. The removal of the other would clear it.
-fn add_new_names(decision: &mut Decision) {
+pub(crate) fn add_new_names(decision: &mut Decision) {
     for [used, other] in aliases::pairs(decision.attributes, decision.content().prior) {
         let config = decision.content().config;
         let is_moved = !member(config, used.name).is_null()

@@ -59,6 +59,8 @@ fn with_values_to_preserve(write: Write<'_>, memory: &Memory) -> Way {
     if memory.has_values() {
         // The server has filled in values that are not configured, such as a default `region`.
         way.decision.keep_filled(memory, content.prior);
+        // A setting that moves to its other name now looks unchanged there, since the server had filled that in.
+        decide::add_new_names(&mut way.decision);
         if differs_in_body(update, &way.decision, content.plan) {
             way.adaptations.push(Adaptation::KeepFilled);
         }
