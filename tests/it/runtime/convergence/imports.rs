@@ -203,6 +203,10 @@ async fn with_default_and_clear_only_a_removal_resets_a_value() {
         w.last_write(),
         json!({"size": 19, "hidden": false, "alias": ""})
     );
+
+    w.on_server()["size"] = json!(30);
+    w.converges(json!({})).await;
+    assert_eq!(w.on_server()["size"], 19);
 }
 
 #[tokio::test]
@@ -224,4 +228,8 @@ async fn an_object_with_default_and_clear_keeps_the_members_that_were_never_conf
         (&quotas["most"], &quotas["strict"]),
         (&Json::Null, &json!(true))
     );
+
+    w.on_server()["quotas"]["most"] = json!(9);
+    w.converges(json!({})).await;
+    assert_eq!(w.on_server()["quotas"]["most"], Json::Null);
 }

@@ -37,6 +37,7 @@ fn keep(member: &mut Attribute) {
         // A computed secret is cleared without a reset.
         if matches!(member.reset, None | Some(Reset::Empty)) && !member.sensitive {
             member.reset = Some(Reset::Server);
+            member.handling.keeps_unconfigured = true;
         }
     }
     member.handling.keeps_unconfigured |= member.is_enforced();

@@ -43,6 +43,7 @@ impl Comparison<'_> {
         if !follows_other_name {
             self.learn_default(parent, node, keys);
         }
+        self.learn_removed(node, keys);
         self.learn_lowered(node, keys);
         if self.is_left_to_server(parent, node, keys) {
             self.learn_chosen(node, keys);
@@ -91,6 +92,24 @@ impl Comparison<'_> {
         let is_computed = node.attribute.presence == Presence::OptionalComputed;
         if is_computed && node.attribute.is_removable() && !node.config.is_null() {
             self.learn(node, Fact::Configured);
+        }
+    }
+
+    /// Records what this write's removal has left, or keeps that record until the argument is configured again.
+    fn learn_removed(&mut self, node: &Node<'_>, keys: &Keys) {
+        let is_recorded = node.attribute.is_kept_unconfigured()
+            && node.kind.members().is_empty()
+            && !node.holds_secret();
+        if !is_recorded || !node.config.is_null() {
+            return;
+        }
+        let left = if self.memory.has(&keys.old, Fact::Configured) {
+            Some(node.stored.clone())
+        } else {
+            self.memory.value(&keys.old, Fact::Removed, node.kind)
+        };
+        if let Some(left) = left {
+            self.result.learned.set(&keys.new, Fact::Removed, &left);
         }
     }
 

@@ -5,7 +5,7 @@
 //! "/size": {"default": 3, "configured": true}     Default and Configured
 //! ```
 //!
-//! The first five facts have a value. Any other is `true` or absent.
+//! The first six facts have a value. Any other is `true` or absent.
 
 /// A fact about one value. The names are part of the stored format.
 #[derive(Clone, Copy, Debug)]
@@ -20,6 +20,8 @@ pub(in crate::convergence) enum Fact {
     Default,
     /// The sent value, which responses omit. Null for a secret.
     Unshown,
+    /// The value that the removal of an argument with `keeps_unconfigured` has left. Plans restore it after drift.
+    Removed,
     /// This optional and computed argument was configured in the last apply.
     Configured,
     /// The server has turned this unconfigured flag off in an update, so plans leave it to the server.
@@ -52,6 +54,7 @@ impl Fact {
             Self::Digest => "digest",
             Self::Default => "default",
             Self::Unshown => "unshown",
+            Self::Removed => "removed",
             Self::Configured => "configured",
             Self::Lowered => "lowered",
             Self::Read => "read",

@@ -10,8 +10,8 @@
 //! ```
 //!
 //! A *reset* argument returns to its default when it is removed. An *enforced* one (a boolean, or one with a declared
-//! default) also returns to it after drift, although it was never configured, unless it is declared with
-//! `keeps_unconfigured`. A removed secret is planned as unknown too.
+//! default) also returns to it after drift, although it was never configured. One with `keeps_unconfigured` does so only
+//! once users have removed it. A removed secret is planned as unknown too.
 
 use crate::convergence::is_respelled;
 use crate::convergence::memory::{Fact, Memory, top_level_key};
@@ -60,9 +60,13 @@ pub(crate) fn reset_removed(
 fn reset_value(place: &Place<'_>, memory: &Memory, prior: &Value) -> Option<Value> {
     let attribute = place.attribute;
     let was_configured = memory.has(&place.key, Fact::Configured);
+    if attribute.is_kept_unconfigured() && !was_configured {
+        let left = memory.value(&place.key, Fact::Removed, &attribute.kind)?;
+        let has_drifted = changed(attribute, &left, prior) && !is_respelled(&left, prior);
+        return has_drifted.then_some(left);
+    }
     // A flag that the server has turned off by itself (`Lowered`) is left to the server.
-    let is_left_alone = attribute.is_kept_unconfigured() || memory.has(&place.key, Fact::Lowered);
-    let is_enforced = attribute.is_enforced() && !is_left_alone;
+    let is_enforced = attribute.is_enforced() && !memory.has(&place.key, Fact::Lowered);
     if !was_configured && !is_enforced {
         return None;
     }
