@@ -16,7 +16,7 @@ struct Creates {
     by_object: BTreeMap<String, Created>,
     /// When an object was last created that others refer to by this value.
     by_key: BTreeMap<String, Instant>,
-    /// The objects whose last read was that of an import, or the first after one.
+    /// The objects whose last read was that of an import.
     imported: BTreeSet<String>,
     refreshed: BTreeSet<String>,
 }

@@ -43,8 +43,6 @@ pub(crate) struct Record {
     pub is_half_deleted: bool,
     /// The create has failed after its run had ended, so plans replace the object.
     pub is_half_made: bool,
-    /// The import has read a sensitive map or list, and no later run has stored the state (see `imported_secrets`).
-    pub is_newly_imported: bool,
     /// The top-level attributes with secrets that have survived a partial update which reset other omitted values.
     pub kept_if_omitted: BTreeSet<String>,
     /// The secrets that the object lacked after an earlier write.
@@ -114,7 +112,6 @@ impl Record {
             open: json("open"),
             order: json("order"),
             planned: json("planned"),
-            is_newly_imported: json("newly_imported").is_some(),
             resend: string("resend"),
             singleton: json("singleton").is_some(),
             underway: json("underway").and_then(Underway::decode),
@@ -143,11 +140,6 @@ impl Record {
                 "lasting_envelope",
                 self.has_lasting_envelope,
                 loaded.has_lasting_envelope,
-            ),
-            (
-                "newly_imported",
-                self.is_newly_imported,
-                loaded.is_newly_imported,
             ),
             ("singleton", self.singleton, loaded.singleton),
         ] {

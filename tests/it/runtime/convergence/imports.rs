@@ -139,14 +139,14 @@ async fn an_imported_number_stays_when_it_is_removed_unless_it_is_only_optional(
 }
 
 #[tokio::test]
-async fn an_imported_sensitive_map_is_removed_only_after_an_apply_with_it() {
+async fn an_imported_sensitive_map_is_removed_only_in_a_later_run() {
     let map = json!({"type": "object", "additionalProperties": text()});
     for (name, is_removable) in [("variables", true), ("passwords", false)] {
         let document = document("put", json!({name: map}));
         let mapping = json!({"resources": {"widget": {"attributes": {name: {"sensitive": true, "optional": true}}}}});
         let mut api = api(&document, &mapping.to_string(), Store::respond).await;
-        let complete = json!({"name": "a", name: {"key": "open sesame"}});
-        api.converges(&complete).await;
+        api.converges(&json!({"name": "a", name: {"key": "open sesame"}}))
+            .await;
         api.import("w1").await;
         // After an `import` block, Terraform plans without another read.
         let generated = json!({"name": "a"});
@@ -155,13 +155,6 @@ async fn an_imported_sensitive_map_is_removed_only_after_an_apply_with_it() {
             .plan_without_refresh(WIDGET, generated.clone())
             .await;
         assert!(planned.is_err(), "{name}");
-        // After `terraform import`, the next run reads first. It stores nothing if its plan fails.
-        let imported = api.core.state(WIDGET).cloned();
-        for _ in 0..2 {
-            api.refused_plan(&generated).await;
-            api.core.set_state(WIDGET, imported.clone());
-        }
-        api.plan(&complete).await.expect_empty();
         let later = api.core.plan(WIDGET, generated).await;
         assert_eq!(later.is_ok(), is_removable, "{name}");
     }

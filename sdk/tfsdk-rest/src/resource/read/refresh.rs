@@ -17,12 +17,12 @@ use crate::failure::Failure;
 use crate::hooks::Known;
 use crate::private_state::Record;
 use crate::resource::absence::{self, Existence};
+use crate::resource::identity::object_key::object_key;
 use crate::resource::identity::{self, instances, reused_id};
 use crate::resource::preserve::before::has_earlier_stamp;
 use crate::resource::state::settle;
 use crate::resource::update::unconfirmed;
 use crate::resource::waiting::{consistency, saved};
-use crate::resource::write::check;
 use crate::resource::write::follow_ups::unfinished;
 use crate::resource::{RestResource, import};
 use std::sync::Arc;
@@ -137,6 +137,8 @@ async fn new_state(
     }
 
     unfinished::hide_resent(resource, &mut state);
+    let key = object_key(declaration, &state);
+    exchange.client.recent.note_read(key, is_import);
 
     // Terraform counts a change of the private state as drift. So a refresh that finds no drift discards what it has
     // recorded there, unless it is this provider's first read of the object.
@@ -145,9 +147,8 @@ async fn new_state(
     if !is_import && !is_from_other_provider && !has_drifted {
         *resource.private.get() = private_before;
     }
-    // These changes are saved even without drift, because later plans depend on them.
+    // These entries are removed even without drift, because later plans would act on them.
     (resource.private.get().unconfirmed).retain(|address| !confirmed.contains(address));
-    check::note_read(resource, &state, is_import);
     if let Some(memory) = without_write_only(attributes, &resource.memory(), prior) {
         resource.private.get().memory = memory.into();
     }

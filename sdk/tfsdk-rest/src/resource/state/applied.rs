@@ -29,7 +29,6 @@ pub(crate) fn note_applied(resource: &RestResource, config: &Value) {
         record.memory = memory.into();
     }
     record.resend = None;
-    record.is_newly_imported = false;
     record.create_only = create_only::configured(declaration, config);
     record.configured = Some(ignored::outline(declaration.attributes, config));
 }

@@ -11,7 +11,6 @@ use crate::declaration::Attribute;
 use crate::failure::{Failure, RISKY_WRITE, Stop};
 use crate::resource::RestResource;
 use crate::resource::identity::object_key::object_key;
-use crate::value::{is_empty, member};
 use crate::wire::request::Content;
 use tfsdk::Value;
 use tfsdk_conventions::secret;
@@ -30,7 +29,7 @@ pub(crate) fn check_imported_secrets(
     let mut secrets = unconfigured_secrets(declaration.attributes, content);
     // In a shared collection (`own: listed`), an update leaves the unconfigured elements alone.
     secrets.retain(|address| !declaration.binding.owns_listed.contains(&address.as_str()));
-    if !is_first_plan(resource, content.prior) {
+    if !is_run_of_import(resource, content.prior) {
         for attribute in declaration.attributes {
             if is_everyday_collection(attribute) {
                 secrets.remove(attribute.name);
@@ -52,32 +51,16 @@ pub(crate) fn check_imported_secrets(
         .stopping(Stop::Secret))
 }
 
-/// Marks an import that has read a hidden map or list, and takes the mark away in the next read. Terraform stores that
-/// read only if its run has passed [`check_imported_secrets`], so the mark lasts until a configuration has had the values.
-pub(crate) fn note_read(resource: &RestResource, state: &Value, is_import: bool) {
-    let has_collection = resource.declaration.attributes.iter().any(|attribute| {
-        is_everyday_collection(attribute) && !is_empty(member(state, attribute.name))
-    });
-    let was_marked = std::mem::replace(
-        &mut resource.private.get().is_newly_imported,
-        is_import && has_collection,
-    );
-    if let Some(client) = &resource.client {
-        let key = object_key(resource.declaration, state);
-        client.recent.note_read(key, is_import || was_marked);
-    }
-}
-
-/// Whether no earlier configuration can have had the values of the imported object.
-fn is_first_plan(resource: &RestResource, prior: &Value) -> bool {
+/// Whether an `import` block has just read the object, so that no earlier configuration can have had its values.
+/// Terraform generates configuration only for such a block.
+fn is_run_of_import(resource: &RestResource, prior: &Value) -> bool {
     let key = object_key(resource.declaration, prior);
     let client = resource.client.as_ref();
-    let is_marked = resource.private.get().is_newly_imported;
-    is_marked || client.is_some_and(|client| client.recent.has_imported(&key))
+    client.is_some_and(|client| client.recent.has_imported(&key))
 }
 
 /// Whether it is a hidden map or list such as `variables`, and not one such as `passwords`. Users often remove one, and a plan
-/// without changes cannot record that they have configured it since the import.
+/// without changes leaves no sign that they have configured it since the import.
 fn is_everyday_collection(attribute: &Attribute) -> bool {
     attribute.sensitive
         && attribute.kind.element().is_some()

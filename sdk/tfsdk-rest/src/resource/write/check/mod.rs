@@ -19,7 +19,7 @@ mod planned_secrets;
 mod required_members;
 mod uncarried;
 
-pub(crate) use imported_secrets::{check_imported_secrets, note_read};
+pub(crate) use imported_secrets::check_imported_secrets;
 pub(crate) use lost_secrets::{
     History, check_object, check_rewritten, dropped_secrets, note_created, note_unset, require_none,
 };
