@@ -83,9 +83,13 @@ fn a_lock_does_not_keep_the_delete_without_a_body() {
     let read = operations.read.as_mut().unwrap();
     read.among.clear();
     read.unwraps = "/0".to_owned();
-    let locked = lowered_after(Some(&lock), &document, "version: 4")
-        .0
-        .unwrap();
+    // That read would take someone else's element, so the mapping must correct it first.
+    let (refused, errors) = lowered_after(Some(&lock), &document, "version: 4");
+    assert!(refused.is_none());
+    assert!(format!("{errors:?}").contains("for a singleton"));
+
+    let mapping = "version: 4\nresources: {club: {read: {list: 'GET /members/{member}/badges/clubs/{club}', where: {name: name}}}}";
+    let locked = lowered_after(Some(&lock), &document, mapping).0.unwrap();
     let [fresh, locked] = [fresh, locked].map(|one| one.resources["acme_club"].operations.clone());
     assert_eq!(locked.delete, fresh.delete);
 }
