@@ -81,7 +81,7 @@ impl Exchange<'_> {
         }
     }
 
-    fn is_read(&self, operation: &Operation) -> bool {
+    pub(super) fn is_read(&self, operation: &Operation) -> bool {
         let read = self.object.as_ref().and_then(|own| own.0.read.as_ref());
         read.is_some_and(|read| std::ptr::eq(read, operation))
     }

@@ -102,12 +102,6 @@ impl Exchange<'_> {
             && !self.client.is_inspected()
     }
 
-    fn is_read(&self, operation: &Operation) -> bool {
-        self.resource
-            .and_then(|resource| resource.binding.read.as_ref())
-            .is_some_and(|read| std::ptr::eq(read, operation))
-    }
-
     /// The sentences of `response`, with their configured values. `None` if it is about a property without an argument.
     fn plain_messages(&self, response: &Response) -> Option<Vec<String>> {
         let body = response::parse_quietly(response.report()).unwrap_or_default();
