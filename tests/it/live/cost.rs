@@ -50,7 +50,7 @@ fn twelve_lines_take_no_more_objects_than_two_and_each_has_its_own_evidence() {
 }
 
 #[test]
-fn a_harmful_line_does_not_take_the_others_along() {
+fn a_default_that_would_harm_a_create_is_only_sent_by_a_removal() {
     // A create that has this value is given another name.
     let shop = with_flags(4, |call| {
         if call.method == "POST" && call.body["flag2"] == true {
@@ -59,9 +59,9 @@ fn a_harmful_line_does_not_take_the_others_along() {
     });
     let report = shop.project.json("van --fix", 0);
     let attributes = &entry(&shop, "van")["attributes"];
-    assert_eq!(attributes["flag2"]["default"], "server", "{report}");
-    for name in ["flag0", "flag1", "flag3"] {
+    for name in ["flag0", "flag1", "flag2", "flag3"] {
         assert_eq!(attributes[name]["default"], true, "{report}");
+        assert_eq!(attributes[name]["clear"], "reset", "{report}");
     }
 }
 
