@@ -40,9 +40,10 @@ fn fixed(shop: &Shop, words: &str) -> Json {
 }
 
 #[test]
-fn zero_is_the_default_of_an_id_unless_a_create_refuses_it_and_another_number_is_not() {
+fn zero_is_the_default_of_an_id_and_another_number_is_not() {
+    // Only a removal sends the default, so a create may refuse it.
     for (initial, is_valid_in_create, is_default) in
-        [(0, true, true), (0, false, false), (7, true, false)]
+        [(0, true, true), (0, false, true), (7, true, false)]
     {
         let van = fixed(
             &with_ledger(initial, is_valid_in_create),
@@ -87,7 +88,7 @@ fn a_constant_is_preferred_to_a_reset_unless_it_follows_another_argument() {
         let expected = if follows_admin {
             json!({"clear": "reset"})
         } else {
-            json!({"default": "matt"})
+            json!({"default": "matt", "clear": "reset"})
         };
         shop.project.write(
             "overrides.yaml",
