@@ -187,8 +187,8 @@ fn the_defaults_of_an_object_that_only_links_others_are_found() {
     assert_eq!(
         super::updates::entry(&shop, "van")["attributes"],
         json!({
-            "weight": {"default": 100},
-            "lanes": {"default": "1-4"},
+            "weight": {"default": 100, "clear": "reset"},
+            "lanes": {"default": "1-4", "clear": "reset"},
             "top_shelf": {"reference": "shelf.id"},
             "low_shelf": {"reference": "shelf.id"},
         })

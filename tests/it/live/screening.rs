@@ -79,7 +79,7 @@ fn the_search_is_about_the_failed_argument() {
     let report = shop.project.json("van --fix --overrides overrides.yaml", 0);
     assert_eq!(
         entry(&shop, "van")["attributes"],
-        json!({"width": {"default": 19}}),
+        json!({"width": {"default": 19, "clear": "reset"}}),
         "{report}"
     );
     let alone = shop.api.take().into_iter().filter(|(line, body)| {

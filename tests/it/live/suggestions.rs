@@ -45,7 +45,8 @@ fn fix_writes_stable_for_those_outputs_and_names_the_argument_of_another() {
     let outputs = ["host", "phase", "updated_at", "heading"]
         .map(|name| format!("{name}: {{type: string, readOnly: true}}"));
     let shop = shop_with(&outputs.join("\n        "));
-    let report = shop.project.json("shelf --fix", 0);
+    // `stable` needs a read of a shelf that has a box.
+    let report = shop.project.json("shelf box --fix", 0);
     assert_eq!(
         entry(&shop, "shelf")["attributes"],
         json!({"host": {"stable": true}, "heading": {"volatile": {"with": "name"}}}),

@@ -107,7 +107,7 @@ fn an_update_that_works_gets_no_echo() {
 }
 
 #[test]
-fn an_argument_that_must_not_be_changed_gets_its_constant_and_no_untried_reset() {
+fn an_argument_that_must_not_be_changed_gets_its_constant_and_not_a_reset_alone() {
     let shop = shop("deleteAfter: {type: string}", false, |call| {
         if call.method == "POST" && call.body["deleteAfter"].is_null() {
             call.body["deleteAfter"] = "1d".into();
@@ -118,7 +118,7 @@ fn an_argument_that_must_not_be_changed_gets_its_constant_and_no_untried_reset()
     assert_eq!(shop.project.json("van --fix", 0)["incomplete"], 1);
     assert_eq!(
         entry(&shop, "van")["attributes"],
-        json!({"delete_after": {"default": "1d"}})
+        json!({"delete_after": {"default": "1d", "clear": "reset"}})
     );
 }
 
