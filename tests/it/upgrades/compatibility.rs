@@ -22,6 +22,9 @@ mod wharf;
 
 use api::Api;
 use base64::prelude::{BASE64_STANDARD, Engine};
+use generator::declared::model_file;
+use generator::model::Provider;
+use generator::source::from_yaml;
 use regenerated::{Regenerated, confirm_hooks};
 use serde_json::{Value as Json, json};
 use std::collections::{BTreeMap, BTreeSet};
@@ -67,6 +70,16 @@ fn project(fixture: &str) -> tempfile::TempDir {
     let folder = tempfile::tempdir().expect("a folder");
     copy(&frozen(fixture), folder.path());
     folder
+}
+
+/// Makes today's runtime serve the stored model of a package, in place of the executable that its release put there.
+fn install_runtime(executable: &Path) {
+    fs::copy(program("gen"), executable).expect("a copy");
+    let stored = fs::read_to_string(executable.with_file_name("model.yaml")).expect("a model");
+    let mut model: Provider = from_yaml(&stored).expect("a stored model");
+    model.link().expect("its shared objects");
+    let text = model_file::text(&model).expect("JSON");
+    fs::write(executable.with_file_name(model_file::NAME), text).expect("written");
 }
 
 fn gen_in(folder: &Path, arguments: &str) -> Command {

@@ -6,7 +6,6 @@ use super::{
 use serde_json::{Value as Json, json};
 use std::fs;
 use std::path::{Path, PathBuf};
-use tests::build::program;
 use tfsdk_testing::terraform::platform;
 use tfsdk_testing::{Core, Failure};
 
@@ -27,7 +26,7 @@ async fn the_package_and_its_successor_plan_empty_with_the_private_data_that_thi
     let package = package(mirror.path(), VERSION);
     copy(&frozen("apiary/package"), &package);
     let installed = package.join(format!("{BINARY}_v{VERSION}"));
-    fs::copy(program("gen"), &installed).expect("a copy");
+    super::install_runtime(&installed);
     let regenerated = Regenerated::installed("apiary");
     for binary in [regenerated.binary.clone(), installed] {
         let mut core = Core::start(&binary).await?;

@@ -7,7 +7,6 @@ use super::{
 use crate::runtime::convergence::api::text_of;
 use serde_json::{Value as Json, json};
 use std::path::Path;
-use tests::build::program;
 use tfsdk_testing::{Action, Core, Failure};
 
 const BINARY: &str = "terraform-provider-bakery";
@@ -44,7 +43,7 @@ async fn the_package_and_its_successor_plan_and_send_as_the_release_did() -> Res
     let installed = project
         .path()
         .join(format!("package/{BINARY}_v0.0.1103616"));
-    std::fs::copy(program("gen"), &installed).expect("a copy");
+    super::install_runtime(&installed);
     let regenerated = Regenerated::installed("bakery");
     for binary in [regenerated.binary.clone(), installed] {
         let api = Api::start("bakery").await;

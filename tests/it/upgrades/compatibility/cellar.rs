@@ -4,7 +4,6 @@ use super::{Api, REGENERATE, Regenerated, assert_same_types, copy, frozen, insta
 use crate::runtime::convergence::api::text_of;
 use serde_json::json;
 use std::path::Path;
-use tests::build::program;
 use tfsdk_testing::{Action, Core, Failure};
 
 const BINARY: &str = "terraform-provider-cellar";
@@ -34,7 +33,7 @@ async fn the_package_and_its_successor_plan_as_the_release_did() -> Result<(), F
     let package = tempfile::tempdir().expect("a folder");
     copy(&frozen("cellar/package"), package.path());
     let installed = package.path().join(format!("{BINARY}_v0.0.1186966"));
-    std::fs::copy(program("gen"), &installed).expect("a copy");
+    super::install_runtime(&installed);
     let regenerated = Regenerated::installed("cellar");
     for binary in [regenerated.binary.clone(), installed] {
         let mut core = start(&binary, &api).await?;

@@ -5,7 +5,6 @@ use serde_json::{Value as Json, json};
 use std::fs;
 use std::path::Path;
 use tempfile::TempDir;
-use tests::build::program;
 use tfsdk_testing::{Action, Core, Failure};
 
 const LOCK: &str = "example.com_test_dairy.lock.yaml";
@@ -16,7 +15,7 @@ async fn start() -> Result<(Api, TempDir, Core), Failure> {
     let package = tempfile::tempdir().expect("a folder");
     copy(&frozen("dairy/package"), package.path());
     let binary = package.path().join("terraform-provider-dairy_v0.0.1295872");
-    fs::copy(program("gen"), &binary).expect("a copy");
+    super::install_runtime(&binary);
     let mut core = Core::start(&binary).await?;
     core.configure(json!({"endpoint": api.url})).await?;
     for (address, instance) in instances("dairy") {

@@ -4,7 +4,6 @@ use super::{Api, REGENERATE, Regenerated, assert_same_types, gen_in, instances, 
 use crate::runtime::convergence::api::text_of;
 use serde_json::{Value as Json, json};
 use std::path::Path;
-use tests::build::program;
 use tfsdk_testing::{Action, Core, Failure};
 
 const BINARY: &str = "terraform-provider-mill";
@@ -34,7 +33,7 @@ async fn the_package_and_its_successor_plan_as_the_release_did() -> Result<(), F
     let installed = project
         .path()
         .join(format!("package/{BINARY}_v0.0.2858461"));
-    std::fs::copy(program("gen"), &installed).expect("a copy");
+    super::install_runtime(&installed);
     let regenerated = Regenerated::installed("mill");
     for binary in [regenerated.binary.clone(), installed] {
         let mut core = start(&binary, &api).await?;

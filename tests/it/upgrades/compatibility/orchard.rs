@@ -6,7 +6,6 @@ use super::{
 use serde_json::{Value as Json, json};
 use std::fs;
 use std::path::{Path, PathBuf};
-use tests::build::program;
 use tfsdk_testing::terraform::{Mirror, Workspace, platform};
 use tfsdk_testing::{Action, Core, Failure};
 
@@ -121,7 +120,7 @@ async fn terraform_plans_empty_after_a_regeneration_and_with_the_packages_model(
     let mirror = tempfile::tempdir().expect("a folder");
     let package = package(mirror.path(), "0.0.2");
     copy(&frozen("orchard/package"), &package);
-    fs::copy(program("gen"), package.join(format!("{BINARY}_v0.0.2"))).expect("a copy");
+    super::install_runtime(&package.join(format!("{BINARY}_v0.0.2")));
     let installed = Workspace::with_mirror(&Mirror::new(mirror.path()));
     installed.write("main.tf", &read("orchard/main.tf"));
     installed.write("terraform.tfstate", &read("orchard/state.json"));

@@ -3,7 +3,6 @@
 use super::{Api, Regenerated, instances, project, read, succeed};
 use serde_json::{Value as Json, json};
 use std::fs;
-use tests::build::program;
 use tfsdk_testing::{Action, Core, Failure};
 
 const INTERRUPTED: &str = "pottery_kiln.interrupted";
@@ -26,7 +25,7 @@ async fn the_package_and_its_successor_resume_the_saved_tasks() -> Result<(), Fa
     let (project, regenerated) = (project("pottery"), Regenerated::installed("pottery"));
     let package = project.path().join("package");
     let installed = package.join("terraform-provider-pottery_v0.0.1954435");
-    fs::copy(program("gen"), &installed).expect("a copy");
+    super::install_runtime(&installed);
     for binary in [&regenerated.binary, &installed] {
         let api = Api::start("pottery").await;
         let mut core = Core::start(binary).await?;

@@ -1,6 +1,7 @@
 //! The provider that today's `gen` makes of a fixture's document, mapping and lock.
 
 use super::{copy, frozen, gen_in, project, read, succeed};
+use generator::declared::model_file;
 use serde_json::{Value as Json, json};
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -56,8 +57,9 @@ impl Regenerated {
         copy(&frozen(self.name), workspace.path());
         let state = read(&format!("{}/state.json", self.name));
         workspace.write("terraform.tfstate", &state);
-        let model = self.binary.with_file_name("model.yaml");
-        fs::copy(model, workspace.path().join("override/model.yaml")).expect("a model");
+        let model = self.binary.with_file_name(model_file::NAME);
+        let copy = workspace.path().join("override").join(model_file::NAME);
+        fs::copy(model, copy).expect("a model");
         workspace
     }
 }

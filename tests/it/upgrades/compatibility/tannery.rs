@@ -3,7 +3,6 @@
 use super::{Api, Regenerated, accept_safeguards, assert_same_types, instances, project, succeed};
 use crate::runtime::convergence::api::text_of;
 use serde_json::{Value as Json, json};
-use tests::build::program;
 use tfsdk_testing::{Action, Core, Failure};
 
 const BINARY: &str = "terraform-provider-tannery";
@@ -26,7 +25,7 @@ async fn the_package_and_its_successor_plan_and_send_as_the_release_did() -> Res
     let installed = project
         .path()
         .join(format!("package/{BINARY}_v0.0.1967003"));
-    std::fs::copy(program("gen"), &installed).expect("a copy");
+    super::install_runtime(&installed);
     let regenerated = Regenerated::installed("tannery");
     for binary in [regenerated.binary.clone(), installed] {
         let api = api().await;

@@ -5,7 +5,6 @@ use crate::publishing::package::write_runtimes;
 use serde_json::{Value as Json, json};
 use std::fs;
 use std::path::Path;
-use tests::build::program;
 use tfsdk_testing::{Core, Failure};
 
 const TWINS: &str = "vineyard_press.twins";
@@ -64,7 +63,7 @@ async fn the_package_and_its_successor_repeat_the_secrets_of_the_stored_digests(
     let (project, regenerated) = (project("vineyard"), Regenerated::installed("vineyard"));
     let package = project.path().join("package");
     let installed = package.join("terraform-provider-vineyard_v0.0.1272909");
-    fs::copy(program("gen"), &installed).expect("a copy");
+    super::install_runtime(&installed);
     let valves =
         [(80, "second"), (443, "third")].map(|(port, token)| json!({"port": port, "token": token}));
     for binary in [&regenerated.binary, &installed] {
