@@ -52,7 +52,8 @@ static WITH_OTHERS: Binding = Binding::new()
         before_delete(post("/kettles/{id}/drain").body(Body::Fixed(r#"{"of": "{name}"}"#))),
         after_delete(delete("/lids/{id}")),
         after_delete(delete("/plugs/{id}")),
-    ]);
+    ])
+    .inexact_writes();
 
 static BY_STEPS: Resource = Resource::new("kiosk_kettle", KETTLE, &WITH_OTHERS);
 static BY_RESET: Resource = Resource::new("kiosk_kettle", KETTLE, &RESET);
