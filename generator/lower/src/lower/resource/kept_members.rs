@@ -37,8 +37,9 @@ fn keep(member: &mut Attribute) {
         // A computed secret is cleared without a reset.
         if matches!(member.reset, None | Some(Reset::Empty)) && !member.sensitive {
             member.reset = Some(Reset::Server);
-            member.handling.keeps_unconfigured = true;
         }
+        // Without `clear: reset`, plans reverted its drift. They still do after its removal.
+        member.handling.keeps_unconfigured |= !member.sensitive;
     }
     member.handling.keeps_unconfigured |= member.is_enforced();
 }
