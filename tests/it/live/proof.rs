@@ -172,9 +172,10 @@ fn a_removal_is_also_tried_on_an_object_that_was_created_with_the_value() {
     shop.project.write("mapping.yaml", "version: 4");
     let van = van(&shop, "", 1);
     let suggestion = failure(&van, "remove")["suggestion"].to_string();
-    for line in ["weight: {default: 100}", "weight: {clear: reset}"] {
-        assert!(suggestion.contains(line), "{van}");
-    }
+    assert!(
+        suggestion.contains("weight: {clear: reset, default: 100}"),
+        "{van}"
+    );
 }
 
 #[test]

@@ -5,7 +5,7 @@ pub use gen_input::yaml_edit::parse;
 use gen_input::yaml_edit::{self, Comment, Edit, nested, ordered, suggested};
 use gen_lower::report::one_line;
 use gen_model::source::Tree;
-use serde_json::Value as Json;
+use serde_json::{Value as Json, json};
 use tfsdk_conventions::suggestion::Suggestion;
 
 /// One entry to add: its keys from the mapping's root, its value, and the reason, which becomes a comment.
@@ -21,6 +21,12 @@ impl Addition {
     pub fn suggestion(&self) -> Suggestion {
         let value = suggested(&nested(&self.keys[1..], &ordered(&self.value)));
         Suggestion::at::<&str>([]).set(&self.keys[0], value)
+    }
+
+    /// The keys of the attribute's entry, and the key that it sets there.
+    fn in_attribute(&self) -> Option<(&[String], &String)> {
+        let (key, entry) = self.keys.split_last()?;
+        matches!(entry, [_, _, section, _] if section == "attributes").then_some((entry, key))
     }
 
     fn edit(&self) -> Edit {
@@ -43,6 +49,26 @@ pub fn apply(mapping: &str, additions: &[Addition]) -> Option<String> {
         edit.set_in(&mut parsed).filter(|old| *old == Tree::Null)?;
     }
     yaml_edit::apply(mapping, &edits)
+}
+
+/// Joins the keys of each attribute for a suggestion, so that nobody pastes half of `{default: 19, clear: reset}`.
+pub fn by_attribute(additions: Vec<Addition>) -> Vec<Addition> {
+    let mut joined: Vec<Addition> = Vec::new();
+    for addition in additions {
+        let Some((entry, key)) = addition.in_attribute() else {
+            joined.push(addition);
+            continue;
+        };
+        match joined.iter_mut().find(|earlier| earlier.keys == entry) {
+            Some(earlier) => earlier.value[key] = addition.value.clone(),
+            None => joined.push(Addition {
+                keys: entry.to_vec(),
+                value: json!({key: addition.value}),
+                evidence: addition.evidence.clone(),
+            }),
+        }
+    }
+    joined
 }
 
 /// The additions as one line.

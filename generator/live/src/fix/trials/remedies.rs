@@ -7,7 +7,7 @@
 use super::line::is_about;
 use super::missed_proofs::mark_as_failed;
 use super::{Line, ResourceTest, Trial};
-use crate::draft::Addition;
+use crate::draft::{Addition, edit};
 use crate::outcome::{Key, Outcome};
 use std::collections::BTreeMap;
 
@@ -66,7 +66,8 @@ impl ResourceTest<'_, '_> {
             if let Some(objection) = self.objection(&line.fix) {
                 fix.evidence += &format!("; but {objection}");
             }
-            additions.extend(fixer.additions_for(self.type_name, &fix));
+            let of_line = fixer.additions_for(self.type_name, &fix);
+            additions.extend(edit::by_attribute(of_line));
         }
         additions
     }
