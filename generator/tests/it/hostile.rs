@@ -70,7 +70,7 @@ fn doubling_schemas_in_a_circle_end_with_a_message() {
         let reference = format!("{{$ref: '#/components/schemas/S{next}'}}");
         format!("{{anyOf: [{reference}, {reference}, {{$ref: '#/components/schemas/S0'}}]}}")
     });
-    assert!(messages(&text).contains("nests too deep"));
+    assert!(messages(&text).contains("nest too deep"));
 }
 
 #[test]
@@ -78,7 +78,7 @@ fn a_long_chain_of_schemas_does_not_overflow_the_stack() {
     let text = chain(5_000, |next| {
         format!("{{allOf: [{{$ref: '#/components/schemas/S{next}'}}]}}")
     });
-    assert!(messages(&text).contains("nests too deep"));
+    assert!(messages(&text).contains("nest too deep"));
 }
 
 #[test]
