@@ -65,6 +65,23 @@ fn a_default_that_would_harm_a_create_is_only_sent_by_a_removal() {
     }
 }
 
+#[test]
+fn a_line_that_breaks_the_check_of_another_argument_is_not_written() {
+    // An update that turns this flag on cannot remove the description.
+    let shop = with_flags(4, |call| {
+        let description = call.body.get("description");
+        let removes = description.is_some_and(|text| text.is_null() || text == "");
+        if call.method == "PATCH" && call.body["flag2"] == true && removes {
+            call.body["description"] = "kept".into();
+        }
+    });
+    let report = shop.project.json("van --fix", 1);
+    let mapping = shop.project.read("mapping.yaml").unwrap();
+    assert!(!mapping.contains("flag2"), "{mapping}");
+    let removal = report["resources"]["shop_van"]["steps"]["remove"].to_string();
+    assert!(removal.contains("check of `description`"), "{removal}");
+}
+
 /// The requests of a passing run for shelves whose `finish` cannot change, with an unused `PUT` if `has_put`.
 fn requests_with_replacement(has_put: bool, is_declared: bool) -> usize {
     let shop = shop(

@@ -2,7 +2,7 @@
 
 use super::printed;
 use super::shop::{Call, Shop};
-use super::updates::shop;
+use super::updates::{shop, vans};
 use serde_json::{Value as Json, json};
 
 fn van(shop: &Shop, words: &str, code: i32) -> Json {
@@ -111,6 +111,22 @@ fn many_arguments_change_in_one_request_and_a_bad_one_is_found() {
             .iter()
             .any(|(line, body)| line.starts_with("PATCH") && sets_many(body))
     );
+}
+
+#[test]
+fn a_create_only_secret_does_not_fail_the_update_after_an_import() {
+    let password = "password: {type: string, writeOnly: true}";
+    let shop = vans(password, &["password"], |call| {
+        call.body.as_object_mut().map(|all| all.remove("password"));
+        call.usual()
+    });
+    shop.project.write(
+        "mapping.yaml",
+        "version: 7\nresources: {van: {attributes: {password: {replace: true}}}}",
+    );
+    let van = van(&shop, "", 0);
+    assert_eq!(van["arguments"]["name"]["drift"], "proven", "{van}");
+    assert_eq!(van["verdict"], "passed", "{van}");
 }
 
 #[test]

@@ -84,7 +84,7 @@ impl Lifecycle<'_> {
         let state = self.fixture.terraform.state(&address);
         let id = import_id(&self.test_plan.resource, &self.state());
         let result = match self.fixture.terraform.import(&address, &id).await {
-            Ok(()) => self.update(samples).await,
+            Ok(()) => self.update_imported(samples).await,
             failure => failure,
         };
         let Err(failure) = result else {
@@ -112,6 +112,22 @@ impl Lifecycle<'_> {
             })),
         );
         Ok(())
+    }
+
+    /// The provider rightly warns that it cannot check a create-only secret of an imported object.
+    async fn update_imported(&mut self, samples: &[Sample]) -> Checked {
+        let is_unchecked_secret = |test: &Self, failure: &Failure| {
+            let path = test.attribute_prefix(&failure.attribute);
+            failure.cause == Cause::ProviderWarning
+                && test.test_plan.replaces(path)
+                && !test.is_visible(path)
+        };
+        match self.update(samples).await {
+            Err(failure) if is_unchecked_secret(self, &failure) => {
+                self.expect_empty_plan("after the update").await
+            }
+            result => result,
+        }
     }
 
     /// Records the import's result for one argument. A value that only the import shows also proves its create and update.
