@@ -75,6 +75,30 @@ fn another_member_shows_that_a_given_one_is_no_key() {
     assert_eq!(roles[..3], [Some("child"), Some("child"), Some("parent")]);
 }
 
+#[test]
+fn an_argument_that_only_a_rejected_free_value_needed_leaves_the_creates() {
+    let properties =
+        "mode: {type: string, enum: [plain, custom], default: plain}, engine: {type: string}";
+    let shop = shop(properties, false, |call| {
+        if call.method != "POST" || call.body["mode"] != "custom" {
+            return call.usual();
+        }
+        let message = match call.body["engine"] {
+            Json::Null => "engine is required",
+            _ => "this edition cannot do that",
+        };
+        (400, json!({"message": message}))
+    });
+    fill(&shop, &[], json!([{"mode": "plain"}]));
+    let report = printed(&shop.project.command("shelf --yes").output().unwrap());
+    let mut creates = shop.api.take();
+    creates.retain(|(line, _)| line == "POST /shelves");
+    assert_eq!(creates[0].1["mode"], "custom", "{report}");
+    let accepted = creates.iter().find(|(_, body)| body["mode"] != "custom");
+    assert_eq!(accepted.unwrap().1["engine"], Json::Null, "{report}");
+    assert!(!report.contains("lacks `engine`"), "{report}");
+}
+
 fn keyed_by_role() -> Shop {
     let shop = shop(ROLE, false, created_by(&["role"]));
     fill(&shop, &[], json!([{"role": "parent"}, {}]));
