@@ -18,11 +18,25 @@ pub enum Place {
 #[derive(Clone, Debug, Default)]
 pub(super) struct Spans {
     /// The key of a member, and its bytes.
-    key: Option<(Text, Range<usize>)>,
+    key: Option<(Text, Bytes)>,
     /// A scalar, or the start of a collection.
-    value: Range<usize>,
+    value: Bytes,
     /// Elements in their order, or members sorted by key.
     children: Box<[Spans]>,
+}
+
+/// Half the size of a `Range<usize>`. A text may have millions of nodes, but is far shorter than 4 GB.
+#[derive(Clone, Copy, Debug, Default)]
+struct Bytes(u32, u32);
+
+impl Bytes {
+    fn new(range: Range<usize>) -> Self {
+        Self(range.start as u32, range.end as u32)
+    }
+
+    fn range(self) -> Range<usize> {
+        self.0 as usize..self.1 as usize
+    }
 }
 
 /// A duplicate key, with the byte ranges of its first and its repeated occurrence.
@@ -38,14 +52,14 @@ impl Spans {
         children.sort_by(|a, b| a.name().cmp(&b.name()));
         Self {
             key: None,
-            value,
+            value: Bytes::new(value),
             children: children.into(),
         }
     }
 
     pub fn of_member(self, key: Text, bytes: Range<usize>) -> Self {
         Self {
-            key: Some((key, bytes)),
+            key: Some((key, Bytes::new(bytes))),
             ..self
         }
     }
@@ -55,7 +69,7 @@ impl Spans {
     }
 
     fn key_bytes(&self) -> Option<Range<usize>> {
-        self.key.as_ref().map(|(_, bytes)| bytes.clone())
+        self.key.as_ref().map(|(_, bytes)| bytes.range())
     }
 
     /// Of duplicate keys the last, as in the tree.
@@ -81,7 +95,7 @@ impl Spans {
             nearest_key = node.key_bytes().unwrap_or(nearest_key);
         }
         let key = node.key_bytes().filter(|_| place == Place::Key);
-        marked(text, key.unwrap_or(node.value.clone()))
+        marked(text, key.unwrap_or(node.value.range()))
     }
 
     /// All duplicate keys, in the text's order.
@@ -96,8 +110,8 @@ impl Spans {
                 };
                 found.extend(keys.map(|(_, last)| Repetition {
                     key,
-                    first: marked(text, first.clone()),
-                    last: marked(text, last.clone()),
+                    first: marked(text, first.range()),
+                    last: marked(text, last.range()),
                 }));
             }
         }

@@ -111,8 +111,8 @@ impl<'t> Reader<'t> {
         let (mut elements, mut children) = (Vec::new(), Vec::new());
         while let Some(located) = self.next_inside()? {
             let (element, spans) = self.node(located, depth)?;
-            elements.push(element);
-            children.push(spans);
+            push_within_limit(&mut elements, element);
+            push_within_limit(&mut children, spans);
         }
         elements.shrink_to_fit();
         Ok((Tree::Array(elements), children))
@@ -169,6 +169,14 @@ impl<'t> Reader<'t> {
         }
         Ok(())
     }
+}
+
+/// Grows like `push`, but not past the limit of values: doubling there would reserve hundreds of megabytes in vain.
+fn push_within_limit<T>(nodes: &mut Vec<T>, node: T) {
+    if nodes.len() == nodes.capacity() && nodes.len() > limits::VALUES / 2 {
+        nodes.reserve_exact(limits::VALUES.saturating_sub(nodes.len()));
+    }
+    nodes.push(node);
 }
 
 /// The text of a scalar. The parser gives an omitted one as `~`.
