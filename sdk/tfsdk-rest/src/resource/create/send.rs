@@ -153,7 +153,8 @@ async fn send_attempts(write: Write<'_>, before: &Before, look_alikes: &mut Vec<
         }
         return match reply {
             Reply::Refused(failure, Refusal::Fault) => Ending::InDoubt(failure.and(&format!(
-                "The API may have created the object despite the error: {ORPHAN_ADVICE}."
+                "The API may have created the object despite the error: {ORPHAN_ADVICE}. Do not delete one that \
+                 existed before: a duplicate may be the cause."
             ))),
             reply => {
                 let guarded = exchange.pre_read().guarded(&reply.rejection());
