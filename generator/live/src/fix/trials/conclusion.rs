@@ -66,6 +66,7 @@ impl ResourceTest<'_, '_> {
         fixes.retain(|fix| !shown.iter().any(|narrower| narrower.overlaps(fix)));
         fixes.extend(shown);
         fixes.extend(self.sensitive_lines());
+        fixes.extend(self.kept_arguments());
         fixes.extend(Box::pin(self.accepted_references()).await);
         fixes.extend(Box::pin(self.check_example()).await);
         self.context

@@ -25,7 +25,7 @@
 //! | Does the delete of a parent take the object? | `cascades` |
 //! | Does the example on the page work? | `example` |
 //! | Which attributes hold secrets? | `credentials` |
-//! | Which lines are written? | `conclusion`, `objections`, `replaced_update` |
+//! | Which lines are written? | `conclusion`, `objections`, `replaced_update`, `kept_arguments` |
 //! | What does the report say of the others? | `remedies`, `missed_proofs`, `unwritten`, `optional_lines`, `describe` |
 //! | Which checks does the user accept or skip, or declare in the mapping? | `overrides` |
 //! | Might an unused operation update or delete the object? | `unused_operations`, `unproven_replacements` |
@@ -53,6 +53,7 @@ mod evident;
 mod example;
 mod groups;
 mod harmful;
+mod kept_arguments;
 mod line;
 mod missed_proofs;
 mod objections;

@@ -18,7 +18,7 @@
 //! | `read: never` | The server accepted the value, and no read has it, or only in a list for which `from` is only suggested | A property has it as it was sent |
 //! | `{default: 19, clear: reset}` | Two new objects had 19, and none with other arguments or another setting of its parent had another value. The second key keeps a value that was never configured (`unconfigured`) | No read shows the argument; null is a state of its own; a new object has another value |
 //! | `default: {}` | A new object had some of its members. A computed object also gets `clear: reset` | |
-//! | `default: server` | A new object had a value, and no removal restored it | A removal stores null |
+//! | `default: server` | A new object had a value, and no removal restored it. Or it was an argument, and the other lines would make it read-only (`trials/kept_arguments`) | A removal stores null |
 //! | `clear: reset` | A new object had a value. Removals are sent as before | It is a flag that plans have left alone, and would then turn off |
 //! | `clear: send_null`, `clear: send_empty` | A read lacks the value after that update. If no read shows it, only that update was accepted. A computed argument also gets `default: server`, and so stays computed | |
 //! | `optional` | A create without it worked, and an update set and cleared it | The argument was computed, so that plans would erase an imported value |

@@ -55,7 +55,7 @@ pub fn needs(facts: &Facts) -> Vec<Need> {
         fixes.push(Fix::new(
             &["update", "body"],
             body,
-            &format!("{failure} unless it sends {content}"),
+            &format!("{failure} for the provider's body, and works with {content}"),
         ));
     }
     fixes.into_iter().map(Need::from).collect()
