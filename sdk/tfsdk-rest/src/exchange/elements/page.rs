@@ -78,8 +78,13 @@ impl Elements<'_> {
         }
         let found = unwrap(json, unwraps);
         if found.is_some() || !matches!(json, Json::Object(_) | Json::Null) {
+            let expected = if found.is_some() {
+                "an array".to_owned()
+            } else {
+                format!("an object with an array in `{unwraps}`")
+            };
             return Err(Failure::new(format!(
-                "{} returned {} where the provider expects an array. Report this to the provider's \
+                "{} returned {} where the provider expects {expected}. Report this to the provider's \
                  maintainer.",
                 accepted.call,
                 found.unwrap_or(json).noun()
