@@ -107,10 +107,9 @@ growth() {
 }
 
 part_upgrades() {
-  needs programs || return
-  # They spend their time in Terraform and Python, so an optimised `gen` hardly helps.
-  if needs linted_tests; then check "the scenarios, beside the last release's traces" scripts/check/upgrade; fi
-  needs corpus optimised_build || return
+  needs programs optimised_build || return
+  check "the scenarios, beside the last release's traces" scripts/check/upgrade
+  needs corpus || return
   check "real documents under the last release's locks" scripts/check/released-locks "$CORPUS"/labelled/*.json.gz
   check "real documents that grow" growth
   check "real documents with other names" scripts/check/grown-documents --kind parameters --kind names --seeds 742
