@@ -2,6 +2,7 @@
 
 mod bar;
 mod changes;
+mod equality;
 mod harm;
 mod mapping;
 mod meaning;

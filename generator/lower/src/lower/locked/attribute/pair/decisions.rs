@@ -80,7 +80,12 @@ fn keep_equality(pair: Pair<'_>, merged: &mut Attribute) {
     let locked = pair.locked;
     // The inferred rule belongs to the inferred type.
     let has_locked_type = merged.kind != pair.inferred.kind;
-    let was_lenient = locked.equality != Equality::Exact && locked.kind == merged.kind;
+    let was_lenient = match locked.equality {
+        Equality::Exact => false,
+        // The members of its elements are merged later, and may differ.
+        Equality::Unordered => matches!(merged.kind, Kind::List(_)),
+        _ => locked.kind == merged.kind,
+    };
     let stays_lenient = was_lenient && !is_comparison_mapped(pair);
     if has_locked_type || stays_lenient {
         merged.equality = locked.equality.clone();
