@@ -66,7 +66,7 @@ fn a_default_that_would_harm_a_create_is_only_sent_by_a_removal() {
 }
 
 #[test]
-fn a_line_that_breaks_the_check_of_another_argument_is_not_written() {
+fn a_harmful_line_does_not_take_the_others_along() {
     // An update that turns this flag on cannot remove the description.
     let shop = with_flags(4, |call| {
         let description = call.body.get("description");
@@ -75,11 +75,13 @@ fn a_line_that_breaks_the_check_of_another_argument_is_not_written() {
             call.body["description"] = "kept".into();
         }
     });
-    let report = shop.project.json("van --fix", 1);
-    let mapping = shop.project.read("mapping.yaml").unwrap();
-    assert!(!mapping.contains("flag2"), "{mapping}");
-    let removal = report["resources"]["shop_van"]["steps"]["remove"].to_string();
-    assert!(removal.contains("check of `description`"), "{removal}");
+    let output = shop.project.command("van --fix --yes").output();
+    let report = super::printed(&output.expect("gen runs"));
+    let attributes = &entry(&shop, "van")["attributes"];
+    assert_ne!(attributes["flag2"]["default"], true, "{report}");
+    for name in ["flag0", "flag1", "flag3"] {
+        assert_eq!(attributes[name]["default"], true, "{report}");
+    }
 }
 
 /// The requests of a passing run for shelves whose `finish` cannot change, with an unused `PUT` if `has_put`.

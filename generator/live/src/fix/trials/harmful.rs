@@ -33,9 +33,7 @@ impl ResourceTest<'_, '_> {
                     .any(|key| key == lost_check)
             };
             let new_fixes = fixes(&self.best.lines_added_since(earlier));
-            let causes = self
-                .bisect(&new_fixes, Suspicion::Harmful, lost_check, is_lost)
-                .await;
+            let causes = self.harmful_lines(&new_fixes, lost_check, is_lost).await;
             if causes.is_empty() {
                 return None;
             }
@@ -51,6 +49,25 @@ impl ResourceTest<'_, '_> {
             }
         }
         Some(())
+    }
+
+    /// The lines among `fixes` with which the check `key` is lost. If that takes a second argument in the same request, only
+    /// whole lifecycles show it.
+    async fn harmful_lines(
+        &self,
+        fixes: &[Fix],
+        key: &Key,
+        is_lost: impl Fn(&Outcome) -> bool,
+    ) -> Vec<(Fix, String)> {
+        for scope in [Scope::of(attribute_of(key)), Scope::Whole] {
+            let causes = self
+                .bisect(fixes, Suspicion::Harmful, (key, scope), &is_lost)
+                .await;
+            if !causes.is_empty() {
+                return causes;
+            }
+        }
+        Vec::new()
     }
 
     /// Drops all lines that `earlier` lacks if together they repair nothing, which saves trying each.
@@ -71,13 +88,13 @@ impl ResourceTest<'_, '_> {
 
     /// Finds the lines among `fixes` that decide the check `key`, each with a description of the worse result.
     ///
-    /// It starts from the lines with which the check is good. Each short lifecycle then toggles one group: it puts back
+    /// It starts from the lines with which the check is good. Each lifecycle then toggles one group: it puts back
     /// lines that may be harmful, or leaves out lines that may be needed. A group that makes the check worse is halved.
     pub(super) async fn bisect(
         &self,
         fixes: &[Fix],
         suspicion: Suspicion,
-        key: &Key,
+        (key, scope): (&Key, Scope),
         is_worse: impl Fn(&Outcome) -> bool,
     ) -> Vec<(Fix, String)> {
         let mut left_out = match suspicion {
@@ -89,9 +106,7 @@ impl ResourceTest<'_, '_> {
         while let Some(group) = groups.pop() {
             let is_left_out_next = |fix: &&Fix| left_out.contains(fix) != group.contains(fix);
             let next_left_out = Vec::from_iter(fixes.iter().filter(is_left_out_next).cloned());
-            let trial = self
-                .trial_without(&next_left_out, Scope::of(attribute_of(key)))
-                .await;
+            let trial = self.trial_without(&next_left_out, scope.clone()).await;
             match (trial.map(|trial| trial.outcome), group) {
                 // The group does not decide the check, so it stays toggled.
                 (Some(outcome), _) if !is_worse(&outcome) => left_out = next_left_out,

@@ -20,7 +20,7 @@ use super::{Line, ResourceTest, Trial};
 use crate::draft::ACTIONS;
 use crate::fix::derive::Fix;
 use crate::lifecycle::Scope;
-use crate::outcome::{Key, Outcome};
+use crate::outcome::{Key, Outcome, attribute_of};
 use std::slice;
 
 impl ResourceTest<'_, '_> {
@@ -74,8 +74,9 @@ impl ResourceTest<'_, '_> {
                 return;
             };
             let is_worse = |outcome: &Outcome| self.best.outcome.gains(outcome).contains(&key);
+            let scope = Scope::of(attribute_of(key));
             let needed = self
-                .bisect(&doubtful, Suspicion::Needed, key, is_worse)
+                .bisect(&doubtful, Suspicion::Needed, (key, scope), is_worse)
                 .await;
             if needed.is_empty() {
                 return;
