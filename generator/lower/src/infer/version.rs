@@ -37,12 +37,13 @@ fn pinned(api: &Api, operation: &Operation) -> Option<(usize, String)> {
 /// Fills the version of `path` into `written`: `GET /{apiVersion}/pets` with `/v2/pets` gives `GET /v2/pets`.
 pub fn with_version_of<'a>(written: &'a str, path: &str) -> Cow<'a, str> {
     let (method, template) = written.split_at(written.find('/').unwrap_or(0));
-    match (leading(template), path.split('/').nth(1)) {
-        (Some((_, rest)), Some(version)) if is_version_segment(version) => {
-            format!("{method}/{version}/{rest}").into()
-        }
-        _ => written.into(),
+    if let Some((_, rest)) = leading(template)
+        && let Some(version) = path.split('/').nth(1)
+        && is_version_segment(version)
+    {
+        return format!("{method}/{version}/{rest}").into();
     }
+    written.into()
 }
 
 fn leading(path: &str) -> Option<(&str, &str)> {

@@ -46,7 +46,7 @@ pub fn report(
     let shared = LazyCell::new(|| {
         (
             without_types(mapping),
-            Rc::new(Objects::new(context.objects.pinned.clone())),
+            context.objects.fresh(context.objects.pinned.clone()),
         )
     });
     for position in resources.chain(sources).chain(actions).chain(ephemeral) {

@@ -4,13 +4,11 @@
 use super::proposals;
 use crate::diagnostic::Sink;
 use crate::infer::Proposal;
-use crate::lower::attribute::cache::Objects;
 use crate::lower::context::Context;
 use crate::lower::context::trial::{self, Isolation};
 use crate::lower::locked::Lock;
 use crate::lower::reference::operation_index;
 use crate::model::Provider;
-use std::rc::Rc;
 
 /// Lowers the `overruled` proposals as inferred, on a copy of `empty` (the provider without types), and stores the
 /// resources in `locked.inferred`. Their data sources are added to `provider` if it has the resource and does not use
@@ -23,7 +21,7 @@ pub fn lower(
     empty: &Provider,
     provider: &mut Provider,
 ) {
-    let objects = &Rc::new(Objects::new(context.objects.pinned.clone()));
+    let objects = &context.objects.fresh(context.objects.pinned.clone());
     let trial = trial::run(context, Isolation::Notes { objects }, |context, sink| {
         lower_unlocked(context, all_inferred, overruled, empty, sink)
     });

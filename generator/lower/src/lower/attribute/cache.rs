@@ -16,6 +16,7 @@ use crate::openapi::{Api, Schema, Shape};
 use crate::source::Position;
 use std::cell::{Cell, OnceCell, RefCell};
 use std::collections::{BTreeSet, HashMap};
+use std::rc::Rc;
 
 /// The most schemas in the cache; each keeps its converted schemas alive.
 const MAX_SCHEMAS: usize = 1_000;
@@ -25,6 +26,9 @@ const MAX_USES: usize = 8;
 /// The identity of an object, the name of the attribute that has it, and the identity of its counterpart in a resource.
 type Occurrence = (usize, String, Option<usize>);
 
+/// Depends only on the document, so trials share it.
+type OfDocument = Rc<OnceCell<BTreeSet<String>>>;
+
 /// The caches that all resources and data sources share while they are lowered.
 #[derive(Debug, Default)]
 pub struct Objects {
@@ -33,11 +37,11 @@ pub struct Objects {
     /// The names of the previous model.
     pub pinned: Pinned,
     /// The nouns of the API's collections.
-    pub collections: OnceCell<BTreeSet<String>>,
+    pub collections: OfDocument,
     /// The descriptions of the named object schemas.
-    pub descriptions: OnceCell<BTreeSet<String>>,
+    pub descriptions: OfDocument,
     /// The descriptions that unrelated schemas share.
-    pub shared_descriptions: OnceCell<BTreeSet<String>>,
+    pub shared_descriptions: OfDocument,
     pub targets: Targets,
     /// By resource, the whole form of the top-level attributes that it lacks or has only in part.
     pub only_in_data_source: RefCell<HashMap<String, AttributeMap>>,
@@ -81,6 +85,16 @@ impl Objects {
             pinned,
             ..Self::default()
         }
+    }
+
+    /// Empty caches for another lowering of the same document.
+    pub fn fresh(&self, pinned: Pinned) -> Rc<Self> {
+        Rc::new(Self {
+            collections: self.collections.clone(),
+            descriptions: self.descriptions.clone(),
+            shared_descriptions: self.shared_descriptions.clone(),
+            ..Self::new(pinned)
+        })
     }
 
     /// Records that the object being lowered contains `schema` at this nesting `level`.

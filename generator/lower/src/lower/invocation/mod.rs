@@ -7,7 +7,6 @@ pub mod ephemeral;
 pub mod sessions;
 
 use crate::diagnostic::Sink;
-use crate::lower::attribute::cache::Objects;
 use crate::lower::attribute::construct;
 use crate::lower::attribute::scope::{Scope, Updatable};
 use crate::lower::attribute::tree::AttributeTree;
@@ -83,7 +82,9 @@ pub fn lower(
     };
     let first = shapes.first().map(|schema| schema.position.clone());
     let scope = Scope {
-        objects: Objects::new(context.objects.pinned.of(Some(index))).into(),
+        objects: context
+            .objects
+            .fresh(context.objects.pinned.of(Some(index))),
         updatable: Updatable::Yes,
         ..context.scope(Vec::from_iter(first), name, entry)
     };

@@ -48,9 +48,15 @@ pub fn index(api: &Api, call: &str) -> Option<usize> {
 
 /// Whether `call`, a `METHOD /path` or an operation id, names this operation.
 pub fn is_called(call: &str, operation: &openapi::Operation) -> bool {
-    infer::with_version_of(call, &operation.path).split_once(' ')
-        == Some((operation.method.as_str(), &operation.path))
-        || operation.id.as_deref() == Some(call)
+    let path = call
+        .strip_prefix(operation.method.as_str())
+        .and_then(|rest| rest.strip_prefix(' '));
+    let has_path = |path: &str| {
+        path == operation.path
+            || path.starts_with("/{")
+                && infer::with_version_of(path, &operation.path) == operation.path
+    };
+    path.is_some_and(has_path) || operation.id.as_deref() == Some(call)
 }
 
 /// Whether an entry of `ignore` matches this operation.

@@ -9,14 +9,12 @@ use crate::diagnostic::Severity;
 use crate::infer::{Proposal, safety};
 use crate::lexicon::last_word;
 use crate::lower::assembly::pairing;
-use crate::lower::attribute::cache::Objects;
 use crate::lower::context::Context;
 use crate::lower::context::trial::{self, Isolation};
 use crate::lower::{resource, selection};
 use crate::mapping::Mapping;
 use crate::model::{Attribute, Fact, Presence, Resource, Sent};
 use crate::source::Sources;
-use std::rc::Rc;
 use tfsdk_conventions::id;
 
 pub struct Trials<'a> {
@@ -179,7 +177,7 @@ impl Trials<'_> {
         }
         let isolation = Isolation::Mapping {
             mapping: &mapping,
-            objects: &Rc::new(Objects::new(Default::default())),
+            objects: &self.context.objects.fresh(Default::default()),
         };
         let trial = trial::run(self.context, isolation, |context, sink| {
             let mut decided = vec![None; api.operations.len()];

@@ -14,7 +14,6 @@ mod settings;
 use crate::check;
 use crate::fit::body::Body;
 use crate::infer::{self, Form, Proposal, line, wording};
-use crate::lower::attribute::cache::Objects;
 use crate::lower::context::Context;
 use crate::lower::context::trial::{self, Isolation};
 use crate::lower::resource;
@@ -25,7 +24,6 @@ use crate::naming::{self, Verb};
 use crate::openapi::{Api, Envelope};
 use gen_search::{Entries, Family, Step, Structure};
 use score::Score;
-use std::rc::Rc;
 
 /// The search result for one family: a create, and the operations that may read, update and delete its object.
 struct SearchResult {
@@ -55,7 +53,7 @@ pub fn complete(context: Context<'_>, provider: &str, proposals: &mut Vec<Propos
     let mapping = Mapping::default();
     let isolation = Isolation::Mapping {
         mapping: &mapping,
-        objects: &Rc::new(Objects::new(Default::default())),
+        objects: &context.objects.fresh(Default::default()),
     };
     trial::run(context, isolation, |context, _| {
         let context = Context {
