@@ -191,7 +191,7 @@ fn grown(case: &Path) -> (Vec<String>, usize) {
 }
 
 /// The starts of the faults that an addition to a document is known to cause. Each must occur.
-const LIMITS: [&str; 7] = [
+const LIMITS: [&str; 8] = [
     // A new summary shows that the create does harm.
     "actions-are-no-creates Words: resource `acme_settlement` was removed",
     "lookups-and-links-are-no-creates Words: resource",
@@ -200,6 +200,7 @@ const LIMITS: [&str; 7] = [
     "described-secrets Words: resource `acme_relay`: `header` is now sensitive",
     // A new property has the name of a locked attribute, or is inside one whose type is kept.
     "kept-name-steps-on-another Properties: `acme_bed` lacks",
+    "a-delete-cascades Properties: resource `acme_queen`: `force_destroy` was removed",
     "reference-with-a-type Choices: `acme_widget` lacks",
     // The provider block follows the document.
     "servers-with-variables Choices:",
