@@ -214,7 +214,9 @@ mod exhaustive {
         let mapping = mapping("{attributes: {passes: {sensitive: true}}}");
         let mut api = api(&document, &mapping, |store, line, body| {
             let (status, mut widget) = store.respond(line, body);
-            widget["passes"] = json!({"ann": "********", "bob": "********"});
+            if widget.is_object() {
+                widget["passes"] = json!({"ann": "********", "bob": "********"});
+            }
             (status, widget)
         })
         .await;

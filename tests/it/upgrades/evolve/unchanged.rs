@@ -12,7 +12,7 @@ use std::path::Path;
 const EXAMPLES: &str = include_str!("../../../../generator/input/src/mapping/keys/examples.yaml");
 
 /// The edits of the examples that one document cannot fit together with the others. None removes a key.
-const ADAPTATIONS: [(&str, &str); 11] = [
+const ADAPTATIONS: [(&str, &str); 14] = [
     (
         "POST /widgets/edit,",
         "POST /widgets/edit, undocumented: true,",
@@ -36,6 +36,12 @@ const ADAPTATIONS: [(&str, &str); 11] = [
     ),
     (", metadata.labels]", ", limits.marks]"),
     ("specs: [api.yaml, ", "specs: ["),
+    (
+        "shop: {on_destroy: {cascades_to: widget, no_cascade_to: offer}}",
+        "widget: {on_destroy: {cascades_to: widget.parent, no_cascade_to: coupon}}",
+    ),
+    ("reference: shelf", "reference: coupon"),
+    ("reference: vendor.slug", "reference: coupon.name"),
 ];
 
 /// The document, and the files that the examples name.

@@ -29,6 +29,7 @@ components:
         url: *text, file: *text, email: *text, phone: *text, ice: *text, steam: *text, certificate: *text, key: *text,
         hosts: *text, address: *text, links: *text, password: *text, token: *text, ownerId: *text, parent: *text,
         least: &number {type: integer}, most: *number, ports: {type: array, items: {type: object, properties: {from: *number, to: *number}}},
+        speed: *number, place: *text, maker: *text, project_id: *text, release: *text, readers: &texts {type: array, items: *text}, writers: *texts,
         size: {type: integer}, enabled: {type: boolean}, tags: {type: array, items: *text}, rights: {type: object},
         labels: &labels {type: object, additionalProperties: *text}, metadata: {type: object, properties: {labels: *labels, by: *text}},
         owner: &part {$ref: '#/components/schemas/BriefPart'}, parts: &parts {type: array, items: *part}, rules: *parts,
