@@ -133,6 +133,27 @@ fn an_element_that_is_locked_as_a_singleton_stops_until_the_read_finds_it() {
 }
 
 #[test]
+fn an_object_with_its_own_id_is_no_singleton() {
+    // An option of the delete is also in the create, and in a list inside the object.
+    let option = object(json!({"userId": text()}), &["userId"]);
+    let seats = json!({"type": "array", "items": option});
+    let team = object(
+        json!({"id": assigned(), "name": text(), "seats": seats}),
+        &[],
+    );
+    let request = object(json!({"name": text(), "userId": text()}), &["userId"]);
+    let mut delete = delete();
+    delete["requestBody"] = content(&option);
+    let document = document(json!({
+        "/teams": {"post": write("Create a team", &request, &team)},
+        "/teams/{id}": {"get": {"responses": {"200": content(&team)}}, "delete": delete},
+    }));
+    let lock = model(&document, "", None).expect("a lock");
+    let provider = model(&document, "", Some(&lock)).expect("a provider");
+    assert_eq!(provider.resources["acme_team"].import, ["id"]);
+}
+
+#[test]
 fn the_key_of_an_upsert_forces_replacement_despite_the_lock() {
     let document = memberships(false);
     let mut lock = model(&document, "", None).expect("a lock");

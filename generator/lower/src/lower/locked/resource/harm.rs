@@ -84,7 +84,15 @@ pub fn refuse_element_as_singleton(
     let is_stated = decided::in_entry(subject.user_entry(), &[EntryKey::Read]);
     let is_locked_as_a_whole =
         read.among.is_empty() && context.objects.pinned.was_resource(proposal);
-    if is_stated || !is_locked_as_a_whole {
+    let is_scope = |name: &String| {
+        resource
+            .operations
+            .create
+            .parameters()
+            .any(|own| own == name)
+    };
+    let has_own_key = !resource.import.iter().all(is_scope);
+    if is_stated || has_own_key || !is_locked_as_a_whole {
         return None;
     }
     let property = infer::element_key(
