@@ -64,8 +64,6 @@ entries! {
         TakenIdLooksLikeRemains = 51,
         /// An import cannot know that the server adds a key to every map, so the next plan removes it.
         ImportsAddedKey = 6,
-        /// A server that merges keeps zero values in an object, which an import takes for configured.
-        ImportsEmptiedObject = 36,
         /// An object whose id a killed run had not yet journaled stays, unless a list shows it with the run's marker.
         LosesUnconfirmed = 35,
     }
@@ -87,14 +85,6 @@ impl KnownLive {
             ("acme_rule", "destroy", "not-destroyed") => (Self::TakenIdLooksLikeRemains, is_taken),
             ("acme_widget", "import", "unexpected-plan") if attribute == "labels" => {
                 (Self::ImportsAddedKey, hazards.widgets.fills)
-            }
-            ("acme_widget", "import", "unexpected-plan") => {
-                let keeps_zeros =
-                    hazards.widgets.omitted != Omitted::Resets && !hazards.widgets.omits_zero;
-                (
-                    Self::ImportsEmptiedObject,
-                    keeps_zeros && attribute.starts_with("access"),
-                )
             }
             _ => return None,
         };
