@@ -151,7 +151,8 @@ fn in_schema(line: &str, shared: &BTreeSet<&str>) -> Option<Defect> {
     {
         Some(Defect::EmptyValue)
     } else {
-        (name.contains("_id") && shared.contains(first_sentence(text)))
+        let is_ours = text.starts_with("Only for the variant");
+        (name.contains("_id") && !is_ours && shared.contains(first_sentence(text)))
             .then_some(Defect::SharedText)
     }
 }
