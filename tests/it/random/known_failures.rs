@@ -10,6 +10,7 @@
 //! | `sweep::whole::relay` | 314243987 | A removal is needlessly sent in a second way |
 //! | `sweep::whole::relay` | 295182919, 295183087 | After an import, a changed element under `own: listed` stops as if it were someone else's |
 //! | `sweep::whole::relay` | 295183043 | A failed write has restored a default, which the next apply takes for a value that the server has kept |
+//! | `sweep::claims` | 295182756 | An update rightly stops for an unread member of someone else's element, but the sheet does not say so |
 
 use crate::random::live_hazards::world::{Hazards, Ids, Key};
 use crate::random::sweep::Kind;

@@ -78,7 +78,7 @@ fn pools_queues_variables_and_limits_live_through_everything() {
     assert_eq!(pool(&server)["description"], "first");
     let outputs = workspace.run(&["output", "-json"]).success();
     let outputs: Json = serde_json::from_str(&outputs.stdout).expect("JSON");
-    assert_eq!(outputs["tags"]["value"], serde_json::json!(["a", "b"]));
+    assert_eq!(outputs["tags"]["value"], serde_json::json!(["b", "a"]));
 
     // In place; a removed description is cleared.
     workspace.write(

@@ -4,6 +4,7 @@
 //! ```text
 //! {}, {"id": 0, "name": ""}, {"status": "ok"}    no object, if it has an id, a required string or the like
 //! {}                                             an object whose values are all optional, and unset
+//! {"storage_id": null}                           settings that were reset: no id, and each of their properties
 //! ```
 
 use crate::declaration::{Attribute, Kind, Presence, Resource};
@@ -45,6 +46,10 @@ pub(crate) fn is_no_object(
         .iter()
         .any(|attribute| Some(attribute.name) == own_id);
     attributes.retain(|attribute| !keys.contains(&attribute.name));
+    let may_be_replaced = attributes.iter().any(|attribute| attribute.replaces);
+    if !has_id && decoded.lacks.is_empty() && !may_be_replaced {
+        return false;
+    }
     attributes.iter().any(|attribute| {
         let value = member(known, attribute.name);
         let is_set = !is_zero(value) && !value.is_unknown();

@@ -1,0 +1,3 @@
+version: 7
+resources:
+  storage: /storage
