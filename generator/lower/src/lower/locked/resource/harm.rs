@@ -84,14 +84,11 @@ pub fn refuse_element_as_singleton(
     let is_stated = decided::in_entry(subject.user_entry(), &[EntryKey::Read]);
     let is_locked_as_a_whole =
         read.among.is_empty() && context.objects.pinned.was_resource(proposal);
-    let is_scope = |name: &String| {
-        resource
-            .operations
-            .create
-            .parameters()
-            .any(|own| own == name)
-    };
-    let has_own_key = !resource.import.iter().all(is_scope);
+    let create = &resource.operations.create;
+    let has_own_key = read.parameters().any(|name| {
+        resource.import.iter().any(|key| key == name)
+            && create.parameters().all(|scope| scope != name)
+    });
     if is_stated || has_own_key || !is_locked_as_a_whole {
         return None;
     }
