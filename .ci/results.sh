@@ -47,6 +47,15 @@ result_of() {
   if [[ $tree == "$2" ]]; then echo "$result"; else echo "outdated: $result"; fi
 }
 
+# failed_tests LOG prints the first lines of each failed test's panic, for the summary: a log has thousands of lines.
+failed_tests() {
+  local test
+  sed -n 's/^test \(.*\) \.\.\. FAILED$/\1/p' "$1" | while read -r test; do
+    echo "FAILED: test $test"
+    grep -F -m 1 -A 3 "thread '$test'" "$1" | cut -c 1-300 | sed 's/^/    /' || true
+  done
+}
+
 run_part() {
   local part=$1 start=$SECONDS verdict=passed tree commit
   tree=$(working_tree) || return
@@ -54,6 +63,7 @@ run_part() {
   mkdir -p "$results"
   rm -f "$results/$part.result"
   steps_of "$part" 2>&1 | tee "$results/$part.log" || verdict=failed
+  [[ $verdict == passed ]] || failed_tests "$results/$part.log" >>"$scratch/times"
   echo "== the part $part has $verdict in $((SECONDS - start)) s"
   if [[ $(working_tree) != "$tree" ]]; then
     echo "Files changed while the part $part ran, so its result holds for neither version." >&2
