@@ -491,3 +491,10 @@ faults:
     properties: *password
   - mapping: {resources: {kiln: {update: {body: changed}}}}
     properties: *password
+  - id: secret.omitted/shelves.glaze
+    repair: "resources: {kiln: {attributes: {shelves.glaze: {kept_by: omission}}}}"
+    mapping: {resources: {kiln: {attributes: {shelves: {own: listed}, shelves.glaze: {read: never}}}}}
+    properties: &shelves
+      shelves: {type: array, items: {type: object, required: [name], properties: {name: *text, glaze: *text}}}
+  - mapping: {resources: {kiln: {attributes: {shelves.glaze: {read: never}}}}}
+    properties: *shelves

@@ -69,12 +69,12 @@ fn succeeds(claim: &Claim<'_>) -> Verdict {
     })
 }
 
-/// Whether a question has announced a stop for a secret that `error` names.
+/// Whether a question has announced a stop for a secret or an unread value that `error` names.
 fn asks_about_stop(claim: &Claim<'_>, error: &str) -> bool {
     let questions = claim.sheet.questions.iter();
     let messages = questions.filter_map(|question| question["message"].as_str());
     let mut secrets = messages
-        .filter_map(|message| matched("Does an update without `%` keep that secret? %", message));
+        .filter_map(|message| matched("Does an update without `%` keep that %? %", message));
     secrets.any(|parts| error.contains(&format!("`{}`", parts[0])))
 }
 
