@@ -8,9 +8,6 @@
 //! | Test | Seeds | What happens |
 //! | --- | --- | --- |
 //! | `sweep::whole::relay` | 314243987 | A removal is needlessly sent in a second way |
-//! | `sweep::whole::relay` | 295182919, 295183087 | After an import, a changed element under `own: listed` stops as if it were someone else's |
-//! | `sweep::whole::relay` | 295183043 | A failed write has restored a default, which the next apply takes for a value that the server has kept |
-//! | `sweep::claims` | 295182756 | An update rightly stops for an unread member of someone else's element, but the sheet does not say so |
 
 use crate::random::live_hazards::world::{Hazards, Ids, Key};
 use crate::random::sweep::Kind;
@@ -121,6 +118,12 @@ pub const KNOWN_DRAWS: &[KnownDraw] = &[
         seed: 811_141_651,
         kind: Kind::Error,
         reason: "an apply fails for a removed value that the server keeps",
+    },
+    KnownDraw {
+        subject: "relay",
+        seed: 295_183_043,
+        kind: Kind::Error,
+        reason: "a write that failed with 500 has restored an unknown default, which the next apply cannot tell from a value that the server keeps",
     },
 ];
 

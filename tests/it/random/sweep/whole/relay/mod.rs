@@ -93,6 +93,7 @@ mod slow {
             295_183_666, // A `PATCH` had an unchanged value, because an expression converts it, and undid someone's change.
             295_183_194, // The same inside an object of a merge patch.
             295_182_986, // Someone had added one member and changed another, and the apply failed.
+            295_182_919, // After an import of a shared list, a changed member is not known to be Terraform's.
             295_183_042, // Someone had changed a sibling of the value in a JSON Patch, and the apply failed.
         ]);
     }

@@ -88,7 +88,9 @@ impl Script {
 }
 
 fn needs_other_configuration(outcome: &Outcome) -> bool {
-    outcome.has_stopped_for_secret() || outcome.stops.contains(&Stop::LossyConversion)
+    [Stop::Secret, Stop::LossyConversion, Stop::ExistingElement]
+        .iter()
+        .any(|stop| outcome.stops.contains(stop))
 }
 
 fn side_of_plan(outcome: &Outcome, side: fn(&Change) -> &Json) -> Values {
@@ -190,6 +192,9 @@ impl<'a> Run<'a> {
         } else if outcome.stops.contains(&Stop::LossyConversion) {
             let has_cause = self.has_value_in_unknown_form(&before, &outcome);
             require(has_cause, Kind::NeedlessStop, || outcome.text())?;
+        } else if outcome.stops.contains(&Stop::ExistingElement) {
+            let has_cause = self.would_overwrite_unplanned_slot(&before, &outcome);
+            require(has_cause, Kind::NeedlessStop, || outcome.text())?;
         } else if outcome.has_stopped_for_change() {
             let has_cause = !step.race.is_empty()
                 || matches!(step.trouble, Some(Trouble::Stale(_) | Trouble::Lag(_)));
@@ -240,6 +245,20 @@ impl<'a> Run<'a> {
         stored
             .paths()
             .any(|path| outcome.names(last_name(path)) && is_one_way(path) && is_left_alone(path))
+    }
+
+    /// Whether the plan shows a slot as new, although the server has it with another value that the error names. An import
+    /// of a shared list takes no slot, since it cannot know whose they are.
+    fn would_overwrite_unplanned_slot(&self, stored: &Values, outcome: &Outcome) -> bool {
+        let configured = Values::of(&self.wanted);
+        let prior = side_of_plan(outcome, |change| &change.prior);
+        let is_shown_as_new = |path: &str| stored.has_holder_of(path) && !prior.has_holder_of(path);
+        let differs = |path: &str| {
+            stored.has(path) && *stored.get(path) != self.shape.encoded(path, configured.get(path))
+        };
+        configured
+            .paths()
+            .any(|path| is_shown_as_new(path) && differs(path) && outcome.names(last_name(path)))
     }
 
     /// Whether the error is that of a server which has reset a value, or may have done so with a secret.
