@@ -2,7 +2,8 @@
 still be configured, and no import erases a value because of them.
 
 Each check runs with the written mapping. One that fails runs again with the mapping from before, and breaks the rule if it passes then.
-So does a plan that changes an imported value which the configuration omits, if the provider has read and kept that value before.
+So does a plan that changes an imported value which the configuration omits, if the provider has read and kept that value before,
+although it could update the object.
 """
 import copy
 import functools
@@ -42,17 +43,26 @@ class Adoption(Lifecycle):
         keys = dict.fromkeys(str(stored[role]) for role in (self.kind.key_role, "id", "name"))
         return [f'import {{\n  to = {self.type}.it\n  id = {json.dumps("/".join(filter(None, [self.api.parent, key])))}\n}}' for key in keys]
 
-    def kept_roles(self) -> set[str]:
-        """Plans the import of an object without a default value, whose configuration has only the name. Returns the values that stay."""
+    def planned_import(self, values: dict[str, Any]) -> dict[str, Any] | None:
+        """Plans the import of an object without a default value, whose configuration has only the name and `values`."""
         self.find_arguments()
         stored = self.kind.add(self.api.parent, **FIRST | {"name": "zeta", "flag": not self.kind.defaults["flag"]})
         for block in self.import_blocks(stored):
-            self.configure({"name": "zeta"}, block)
+            self.configure({"name": "zeta"} | values, block)
             if self.case.terraform("plan", "-out=plan").returncode == 0:
-                change = json.loads(self.case.terraform("show", "-json", "plan").stdout)["resource_changes"][0]["change"]
-                values = {role: [at(change[side], self.paths[role][0]) for side in ("before", "after")] for role in self.kind.defaults}
-                return {role for role, (before, after) in values.items() if before is not None and before == after}
-        return set()
+                return json.loads(self.case.terraform("show", "-json", "plan").stdout)["resource_changes"][0]["change"]
+        return None
+
+    def kept_roles(self) -> set[str]:
+        """The values that an import reads, and that its plan leaves. A state with the default has not read the value."""
+        if not (change := self.planned_import({})):
+            return set()
+        values = {role: [at(change[side], self.paths[role][0]) for side in ("before", "after")] for role in self.kind.defaults}
+        return {role for role, (before, after) in values.items() if before not in (None, self.kind.defaults[role]) and before == after}
+
+    def require_update(self) -> None:
+        change = self.planned_import({"size": FIRST["size"] + 1})
+        assert not change or "delete" not in change["actions"], "a change replaces the object"
 
     def apply_import(self, values: dict[str, Any], stored: dict[str, Any]) -> None:
         failures = []
@@ -111,6 +121,8 @@ def violations(case: Case, api: Api, mapping_before: str | None, has_lifecycle_f
     else:
         mapping.write_text(mapping_before)
     broken = [f"{name}, {failure}" for name, failure in failures.items() if not failure_of(case, api, checks[name])]
-    broken += [f"an import without `{role}`, whose plan now changes it" for role in sorted(kept_after_import(case, api) - kept)]
+    changed = kept_after_import(case, api) - kept
+    if changed and not failure_of(case, api, Adoption.require_update):
+        broken += [f"an import without `{role}`, whose plan now changes it" for role in sorted(changed)]
     mapping.write_text(written)
     return broken
