@@ -145,7 +145,8 @@ fn restore_removed(
     });
 }
 
-fn recorded(memory: &Memory, place: &Place<'_>) -> Option<Value> {
+/// The value that was sent at `place`, unless it is a secret.
+pub(super) fn recorded(memory: &Memory, place: &Place<'_>) -> Option<Value> {
     let value = memory.value(&place.key, Fact::Unshown, &place.attribute.kind);
     value.filter(|value| !value.is_null())
 }

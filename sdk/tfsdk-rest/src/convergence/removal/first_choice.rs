@@ -7,6 +7,7 @@
 //! a reset string                                 PUT      Implicit: the body omits it
 //! a reset string                                 PATCH    ""
 //! a nested one that reads do not return          PATCH    null
+//! a subset {"a": 1} that no read has shown       PATCH    {"a": null}
 //! a secret that reads do not return              PUT      "", or null if that is invalid
 //! the twin of a computed secret                  any      the same
 //! ```
@@ -17,9 +18,10 @@
 use super::choices::{Choice, Removed};
 use super::empty::empty;
 use crate::convergence::memory::Fact;
+use crate::convergence::unshown;
 use crate::declaration::{Body, Equality, Kind, Presence};
 use crate::value::member;
-use crate::wire::request::{View, kind as body_style, may_be_merged};
+use crate::wire::request::{View, is_json_patch, kind as body_style, may_be_merged, with_nulls};
 use tfsdk::Value;
 
 impl Removed<'_> {
@@ -34,7 +36,8 @@ impl Removed<'_> {
             if attribute.sameness() == Equality::Subset
                 && attribute.presence == Presence::OptionalComputed
             {
-                return Choice::explicit_if_some(empty(attribute, self.prior));
+                let emptied = self.emptied_unshown_subset();
+                return Choice::explicit_if_some(emptied.or_else(|| empty(attribute, self.prior)));
             }
             if let Some(default) = self.default() {
                 return Choice::Explicit(default);
@@ -53,6 +56,20 @@ impl Removed<'_> {
             return Choice::null();
         }
         Choice::Implicit
+    }
+
+    /// Only the memory has the members of a subset that responses omit, and no read would lead to a second request.
+    fn emptied_unshown_subset(&self) -> Option<Value> {
+        let sent = unshown::recorded(self.memory, self.place)?;
+        let emptied = empty(self.attribute, &sent)?;
+        let is_replaced = View::of(self.update) == View::Whole
+            || is_json_patch(self.update)
+            || self.place.in_list;
+        Some(if is_replaced {
+            emptied
+        } else {
+            with_nulls(&self.attribute.kind, [&emptied, &sent, &sent])
+        })
     }
 
     /// The default that a write has shown, or else the documented one. An attribute has none if it belongs to another
@@ -85,6 +102,10 @@ impl Removed<'_> {
             kind,
             Kind::String | Kind::Boolean | Kind::List(_) | Kind::Set(_) | Kind::Map(_)
         ) {
+            return false;
+        }
+        // A server that merges ignores `{}`.
+        if matches!(kind, Kind::Map(_)) && self.may_stay_unnoticed() {
             return false;
         }
         // If the server ignored a null or an omission, no read would lead to a second request.
