@@ -39,9 +39,11 @@ impl Exchange<'_> {
             },
             ..draft
         };
-        let request = self.build_masked(draft)?;
+        let request = draft.build(self.transforms)?;
         let payload = Payload::of(&request);
+        // Masking builds further bodies, whose losses do not count.
         self.require_no_loss(draft.operation, decision, &evidence, &payload)?;
+        self.mask_converted_forms(draft);
         self.require_no_hidden_removal(draft.operation, decision, draft.current)?;
         self.note_body(draft.operation, decision, &evidence, &payload);
         let mut rewritten = RewrittenSecrets::default();
@@ -105,6 +107,11 @@ impl Exchange<'_> {
     /// Builds any request, and masks what it has made of secrets in all further messages and logs.
     pub(super) fn build_masked(&self, draft: Draft<'_>) -> Result<Request, Failure> {
         let request = draft.build(self.transforms)?;
+        self.mask_converted_forms(draft);
+        Ok(request)
+    }
+
+    fn mask_converted_forms(&self, draft: Draft<'_>) {
         if let Some(transforms) = self.rewriting(draft.operation) {
             let probe = Probe {
                 transforms,
@@ -113,7 +120,6 @@ impl Exchange<'_> {
             };
             self.mask_texts(&probe.converted_forms());
         }
-        Ok(request)
     }
 
     /// The JSON of an element that `operation` sends in its parent: a new one, or `current` with the changes applied.
