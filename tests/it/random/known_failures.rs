@@ -125,6 +125,12 @@ pub const KNOWN_DRAWS: &[KnownDraw] = &[
         kind: Kind::Error,
         reason: "a write that failed with 500 has restored an unknown default, which the next apply cannot tell from a value that the server keeps",
     },
+    KnownDraw {
+        subject: "relay",
+        seed: 295_183_443,
+        kind: Kind::NeedlessStop,
+        reason: "a member's update has failed with 500 but was applied, and its retry takes a value that has only a `to` for someone else's",
+    },
 ];
 
 /// In `sweep::whole::relay`: no read shows that someone has rotated a masked or omitted secret, so a full body restores

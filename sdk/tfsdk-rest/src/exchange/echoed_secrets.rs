@@ -21,11 +21,14 @@ impl Exchange<'_> {
         };
 
         if self.is_main(operation) && self.transforms.is_none() {
-            let mut echoed = &plain_secrets(body) & &plain_secrets(read.raw());
+            let (sent, read) = (plain_secrets(body), plain_secrets(read.raw()));
+            let mut echoed = &sent & &read;
             echoed.retain(|(name, text)| {
                 !has_string(content.config, text) && !self.follows_changed_secret(content, name)
             });
-            self.pre_read().sent_back.secrets = echoed;
+            let sent_back = &mut self.pre_read().sent_back;
+            sent_back.secrets = echoed;
+            sent_back.known_secrets = &sent | &read;
         }
     }
 
@@ -53,7 +56,8 @@ impl Exchange<'_> {
         let names = |secrets: BTreeSet<(String, String)>| {
             BTreeSet::from_iter(secrets.into_iter().map(|(name, _)| name))
         };
-        for name in &names(&echoed - &now) & &names(&now - &echoed) {
+        let new = &now - &self.pre_read().sent_back.known_secrets;
+        for name in &names(&echoed - &now) & &names(new) {
             let name = self.shown_text(&name);
             let failure = Failure::new(format!(
                 "The request had `{name}` as the API had returned it, and now the API returns another value. If the API \

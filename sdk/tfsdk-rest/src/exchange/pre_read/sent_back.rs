@@ -18,6 +18,8 @@ pub(crate) struct SentBack {
     pub must_convert: BTreeSet<String>,
     /// The names and values of the unconfigured secrets that the main body has as they were read.
     pub secrets: BTreeSet<(String, String)>,
+    /// Those of all secrets in that body or that read. None of them is a new hash.
+    pub known_secrets: BTreeSet<(String, String)>,
 }
 
 impl SentBack {

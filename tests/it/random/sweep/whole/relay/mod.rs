@@ -94,6 +94,8 @@ mod slow {
             295_183_194, // The same inside an object of a merge patch.
             295_182_986, // Someone had added one member and changed another, and the apply failed.
             295_182_919, // After an import of a shared list, a changed member is not known to be Terraform's.
+            295_184_600, // The secret of a removed member was taken for a hash, because another member had one too.
+            295_184_721, // A create stopped for the server's secret, although it had a configured one.
             295_183_042, // Someone had changed a sibling of the value in a JSON Patch, and the apply failed.
         ]);
     }
