@@ -7,7 +7,7 @@
 //! a reset string                                 PUT      Implicit: the body omits it
 //! a reset string                                 PATCH    ""
 //! a nested one that reads do not return          PATCH    null
-//! a subset {"a": 1} that no read has shown       PATCH    {"a": null}
+//! a map {"a": 1} that no read has shown          PATCH    {"a": null}
 //! a secret that reads do not return              PUT      "", or null if that is invalid
 //! the twin of a computed secret                  any      the same
 //! ```
@@ -19,7 +19,7 @@ use super::choices::{Choice, Removed};
 use super::empty::empty;
 use crate::convergence::memory::Fact;
 use crate::convergence::unshown;
-use crate::declaration::{Body, Equality, Kind, Presence};
+use crate::declaration::{Body, Equality, Kind, Method, Presence};
 use crate::value::member;
 use crate::wire::request::{View, is_json_patch, kind as body_style, may_be_merged, with_nulls};
 use tfsdk::Value;
@@ -31,13 +31,18 @@ impl Removed<'_> {
         if self.has_declared_clear() {
             return Choice::Implicit;
         }
+        if self.prior.is_unknown()
+            && self.default().is_none()
+            && let Some(choice) = self.choice_for_unshown()
+        {
+            return choice;
+        }
         if attribute.is_reset() {
             // Of a subset, Terraform manages only some members. Null would remove the server's own too.
             if attribute.sameness() == Equality::Subset
                 && attribute.presence == Presence::OptionalComputed
             {
-                let emptied = self.emptied_unshown_subset();
-                return Choice::explicit_if_some(emptied.or_else(|| empty(attribute, self.prior)));
+                return Choice::explicit_if_some(empty(attribute, self.prior));
             }
             if let Some(default) = self.default() {
                 return Choice::Explicit(default);
@@ -58,18 +63,27 @@ impl Removed<'_> {
         Choice::Implicit
     }
 
-    /// Only the memory has the members of a subset that responses omit, and no read would lead to a second request.
-    fn emptied_unshown_subset(&self) -> Option<Value> {
+    /// The choice for a value that responses omit, where the usual one would leave it on the server. Only the memory has
+    /// its keys, and no read would lead to a second request.
+    fn choice_for_unshown(&self) -> Option<Choice> {
+        let (attribute, update) = (self.attribute, self.update);
         let sent = unshown::recorded(self.memory, self.place)?;
-        let emptied = empty(self.attribute, &sent)?;
-        let is_replaced = View::of(self.update) == View::Whole
-            || is_json_patch(self.update)
-            || self.place.in_list;
-        Some(if is_replaced {
-            emptied
-        } else {
-            with_nulls(&self.attribute.kind, [&emptied, &sent, &sent])
-        })
+        let has_keys = matches!(attribute.kind, Kind::Map(_) | Kind::Json);
+        let emptied = empty(attribute, &sent).filter(|_| has_keys);
+        let is_partial = update.method == Method::Patch || View::of(update) != View::Whole;
+        let may_merge = is_partial && !is_json_patch(update) && !self.place.in_list;
+        // A JSON Patch has no `remove` for a member that the prior state lacks.
+        let has_no_command = is_json_patch(update) && !self.is_top_level && !self.place.in_list;
+        match emptied {
+            Some(emptied) if may_merge => {
+                let values = [&emptied, &sent, &sent];
+                Some(Choice::Explicit(with_nulls(&attribute.kind, values)))
+            }
+            Some(emptied) if attribute.sameness() == Equality::Subset => {
+                Some(Choice::Explicit(emptied))
+            }
+            _ => has_no_command.then(Choice::null),
+        }
     }
 
     /// The default that a write has shown, or else the documented one. An attribute has none if it belongs to another
@@ -102,10 +116,6 @@ impl Removed<'_> {
             kind,
             Kind::String | Kind::Boolean | Kind::List(_) | Kind::Set(_) | Kind::Map(_)
         ) {
-            return false;
-        }
-        // A server that merges ignores `{}`.
-        if matches!(kind, Kind::Map(_)) && self.may_stay_unnoticed() {
             return false;
         }
         // If the server ignored a null or an omission, no read would lead to a second request.

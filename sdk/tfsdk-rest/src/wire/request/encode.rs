@@ -190,8 +190,9 @@ fn inside(kind: &Kind, step: Transition<'_>, is_merged: bool) -> Result<Json, St
             let gone = prior
                 .flatten()
                 .filter(|(key, _)| !wanted.contains_key(*key));
+            let is_whole = !is_merged || step.prior.is_unknown();
             let entries = (wanted.iter())
-                .filter(|(key, _)| !is_merged || step.of(key).differs(element, Equality::Exact));
+                .filter(|(key, _)| is_whole || step.of(key).differs(element, Equality::Exact));
             let entry = |(key, _): (&String, _)| {
                 Ok((key.clone(), inside(element, step.of(key), is_merged)?))
             };

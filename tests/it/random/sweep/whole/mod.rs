@@ -141,7 +141,9 @@ fn the_facts_of_an_earlier_mapping_mislead_no_plan() {
 /// A member with `default: server`, a removed one in a map that the server merges, and a computed one in a variant.
 #[test]
 fn a_removed_member_that_no_response_has_shown_ends_as_its_mapping_says() {
-    for seed in [38, 73, 155, 9_000_445, 9_000_508, 9_000_998, 9_001_152] {
+    let with_keys =
+        [44, 65, 208, 445, 474, 508, 738, 998, 1_152, 1_342].map(|seed| 9_000_000 + seed);
+    for seed in [38, 73, 155, 9_000_376].into_iter().chain(with_keys) {
         let row = WIDGETS_AND_TEAMS.check(seed, Episode::Omitted, Engine::Simulated, false);
         assert_eq!(row.line(), None);
     }
