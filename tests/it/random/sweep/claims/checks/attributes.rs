@@ -91,6 +91,13 @@ pub(super) const ATTRIBUTE: &[Meaning] = &[
             })
         },
     ),
+    ("null in a new element unless it is set", |claim| {
+        let mut creates = unset_steps(claim);
+        creates.retain(|step| step.did(Action::Create));
+        each(creates, |step| {
+            scalars(at(&step.states[1], &claim.row.subject)).is_empty()
+        })
+    }),
     ("null is sent while it is unset", is_null_while_unset),
     ("forces replacement", |claim| {
         replaces(claim, &claim.row.subject)
@@ -374,8 +381,18 @@ pub(super) fn is_stored(claim: &Claim<'_>) -> Verdict {
     let mut steps = assignments(claim);
     steps.retain(|step| !is_create_only || step.did(Action::Create));
     each(steps, |step| {
-        step.configured(&claim.row.subject)[1] == stored(claim, step)[1]
+        let [_, configured] = step.configured(&claim.row.subject);
+        in_api(claim, configured) == stored(claim, step)[1]
     })
+}
+
+/// Terraform's `values` as the sheet says that the API has them.
+pub(super) fn in_api(claim: &Claim<'_>, values: Scalars) -> Scalars {
+    let Some(parts) = claim.row.parts("in the API %") else {
+        return values;
+    };
+    let table: Json = serde_json::from_str(parts[0]).unwrap();
+    scalars(values.iter().map(|value| &table[value]).collect())
 }
 
 /// An import has only its id, and defaults.

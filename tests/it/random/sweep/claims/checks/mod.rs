@@ -43,6 +43,7 @@ const OTHER_STATEMENTS: &[(&str, &[&str])] = &[
             "may change with each update",
             "read if a response has it",
             "keeps an imported value",
+            "also allowed: %",
             "sensitive",
         ],
     ),

@@ -1,6 +1,6 @@
 //! What a sheet promises unless it says otherwise.
 
-use super::attributes::{is_replacing, is_stored, removals, stored};
+use super::attributes::{in_api, is_replacing, is_stored, removals, stored};
 use super::follow_ups::{OF_FOLLOW_UP, lacks_requirement};
 use super::lifecycle::{is_task, polls_object};
 use super::{Claim, Meaning, Verdict, each};
@@ -204,7 +204,7 @@ fn is_read_back(claim: &Claim<'_>) -> Verdict {
     if !is_plain(claim, &exceptions) || configured.is_empty() {
         return None;
     }
-    let mut imported = scalars(at(&import.states[1], &claim.row.subject));
+    let mut imported = in_api(claim, scalars(at(&import.states[1], &claim.row.subject)));
     let [_, mut held] = stored(claim, import);
     // An import leaves a zero value unset.
     imported.remove("false");
