@@ -119,9 +119,12 @@ part_upgrades() {
 }
 
 part_servers() {
-  needs root programs || return
-  if needs corpus linted_tests; then check "providers and the live test on real servers" .ci/selected real_servers::; fi
-  if needs optimised_build; then check "the recorded live test of Nautobot" env PORT=18100 tests/servers/nautobot/sample; fi
+  needs root programs optimised_build || return
+  local optimised=$GEN
+  check "the recorded live test of Nautobot" env PORT=18100 tests/servers/nautobot/sample
+  needs corpus linted_tests || return
+  # The unoptimised `gen` needs minutes for each command on Kubernetes' document.
+  check "providers and the live test on real servers" env "TESTED_GEN=$optimised" .ci/selected real_servers::
 }
 
 static_package() {

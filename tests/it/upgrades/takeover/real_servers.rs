@@ -133,7 +133,7 @@ impl Switch {
         let [schema, document] = [("schema", schema), ("document", self.server.document())]
             .map(|(name, text)| workspace.write(&format!("{name}.json"), &text));
         let generator = |command: &str| {
-            let mut generator = Command::new(build::program("gen"));
+            let mut generator = Command::new(build::tested_gen());
             generator.args([command, "--spec"]).arg(&document);
             generator
         };

@@ -71,7 +71,7 @@ impl Vendor {
     }
 
     fn command(&self, name: &str) -> Command {
-        let mut command = Command::new(build::program("gen"));
+        let mut command = Command::new(build::tested_gen());
         command
             .args([name, "--spec", "openapi.json"])
             .current_dir(self.folder.path());
