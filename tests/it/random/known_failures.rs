@@ -11,6 +11,7 @@
 //! | `sweep::whole`, `EPISODE=Omitted` | 9000492, 9000775, 9000957 | An echo drops a list or a subset inside a list's elements, if it has `default: server` and no response shows it |
 //! | `sweep::whole`, `EPISODE=Omitted` | 9000366, 9000805, 9001039 | A create fails for a nested value that no response shows, on a server that takes one change at a time |
 //! | `sweep::whole`, `EPISODE=Omitted` | 9000783, 9000906, 9001058, 9001135, 9001217, 9001291 | A full body or an echo only omits a removed number, map or document that no response shows, and a server that merges keeps it |
+//! | `sweep::spellings` | 34 draws among those of `.ci/seeds`, such as 295182795 of `main`, 295182808 of `objects`, 295182772 of `relay` and 295182928 of `whole` | A twin or a map has another history than the drawn spelling. The causes are not known |
 
 use crate::random::live_hazards::world::{Hazards, Ids, Key};
 use crate::random::sweep::Kind;
